@@ -2,9 +2,11 @@ import type { Facts } from '../../../engine/kernel/protocol';
 import { worldAt } from '../../../engine/kernel/run';
 import type { Claim } from '../../../engine/kernel/story';
 import { toArray } from '../../../engine/kernel/vector';
+import { restingScene } from '../../../engine/story/key-scenes';
 import { type PlayChecker, pastAt, repeatedHeadlines, untoldLosses } from '../../shared/test/play';
 import { lastIndex, termAt } from '../model/log';
 import type { Raft } from '../model/state';
+import { keyProblems } from './story/key-truths';
 import { contextOf, isCutFrom, leads, majorityIn, type RaftWorld, reachesEnough, stateOf } from './story/observed';
 import { falseAt, toldRun } from './story/told-run';
 
@@ -15,6 +17,7 @@ export const checkPlay: PlayChecker<Raft> = (play) => {
       (problem) => `step ${step}: ${problem}`,
     );
   const ending = scenes.at(-1).claim;
+  const resting = restingScene(play.keys.at(-1)).claim;
   return [
     ...toldRun(run).problems,
     ...scenes.slice(1).flatMap(({ step, claim }) => falseIn(step, claim, true)),
@@ -24,7 +27,7 @@ export const checkPlay: PlayChecker<Raft> = (play) => {
           reasons[because?.id]?.(worldAt(run, step), { ...says.values, ...because.values }) === false,
       )
       .map(({ step, claim }) => `step ${step}: false: ${claim.because.id}`),
-    ...falseIn(run.steps.length - 1, ending, states.includes(ending.kind)),
+    ...[ending, resting].flatMap((claim) => falseIn(run.steps.length - 1, claim, states.includes(claim.kind))),
     ...(hidesLeader(run.head.world, ending) ? ['rests on the wait of an old leader'] : []),
     ...untoldLosses(play, ({ step, claim }, { target, outcome }) =>
       outcome.type === 'lost'
@@ -36,6 +39,7 @@ export const checkPlay: PlayChecker<Raft> = (play) => {
       .filter(({ step }) => !scenes.some((scene) => scene.step === step && drops.includes(scene.claim.kind)))
       .map(({ step }) => `step ${step}: nothing tells that a server drops entries`),
     ...repeatedHeadlines(play),
+    ...keyProblems(play),
   ];
 };
 

@@ -8,6 +8,7 @@ import { slice } from '../../../../engine/kernel/vector';
 import { isRunning, nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { actClaims } from '../../../shared/act-claims';
 import { isFirstStart } from '../../../shared/is-first-start';
+import { unusual } from '../../../shared/key-sentences';
 import { majority } from '../../../shared/quorum';
 import { lastIndex } from '../../model/log';
 import { isJoint } from '../../model/members';
@@ -78,12 +79,12 @@ function afterLoss({ before, world, index }: Change, id: ProcessId): Partial<Cla
   const lost = [...slice(world.requests)].filter(
     ({ target, outcome }) => target === id && outcome?.type === 'lost' && outcome.step === index,
   );
-  if (lost.length > 0) return { because: say('because.lostClient', { count: lost.length }) };
+  if (lost.length > 0) return { because: unusual(say('because.lostClient', { count: lost.length })) };
   const earlier = before();
   const { stable, durable } = contextOf(processOf(earlier, id)) ?? {};
   const isSent = world.setup.rulesOff.includes('vote-on-disk') && !isRunning(processOf(world, id));
   if (isSent && stable?.votedFor != null && stable.votedFor !== id && stable.votedFor !== durable?.votedFor)
-    return { because: say('because.unsavedVote', { candidate: nameIn(world, stable.votedFor) }) };
+    return { because: unusual(say('because.unsavedVote', { candidate: nameIn(world, stable.votedFor) })) };
   const { members, voters, leader } = overviewOf(earlier);
   const up = voters.filter((each) => isUp(processOf(world, each)));
   if (up.length === 0) return {};
@@ -93,10 +94,12 @@ function afterLoss({ before, world, index }: Change, id: ProcessId): Partial<Cla
   const isSimple = isAgreed && !isJoint(members) && voters.includes(id);
   const among = amongVoters(world.processes, voters);
   const left = { up: up.length, need: majority(voters.length), ...among };
-  if (isSimple && !areEnough(members, up)) return { because: say('because.tooFewLeft', left) };
+  if (isSimple && !areEnough(members, up)) return { because: unusual(say('because.tooFewLeft', left)) };
   // During a split, an older leader can still lead some of them.
-  if (leader?.id === id && leaders(world).length === 0)
-    return { because: say('because.leaderDies', { ...silence(world), ...among }) };
+  if (leader?.id === id && leaders(world).length === 0) {
+    const because = say('because.leaderDies', { ...silence(world), ...among });
+    return { because: because.values.unit === 's' ? unusual(because) : because };
+  }
   // During a cut, the number of servers says nothing.
   return isSimple && up.every((each) => reachesMajority(world, each))
     ? { because: say('because.enoughLeft', left) }

@@ -6,6 +6,7 @@ import { actorOf, arrivalIn, worldAt } from '../../../../engine/kernel/run';
 import { lifeOf } from '../../../../engine/kernel/story';
 import { at, slice, toArray } from '../../../../engine/kernel/vector';
 import { hasCutLink, nameIn, processOf, type World } from '../../../../engine/kernel/world';
+import { unusual } from '../../../shared/key-sentences';
 import { majority } from '../../../shared/quorum';
 import { about } from '../../../shared/story';
 import { isUpToDate, lastIndex, lastPosition, termAt } from '../../model/log';
@@ -17,7 +18,7 @@ import { type Event, isOneLeaderATerm, unlessOff } from './event';
 import type { Claim } from './kinds';
 import { areEnough, areLinked, isDeaf, overviewOf, reachesMajority } from './overview';
 import { claimOf, say } from './say';
-import { aboutRemoved, afterSuccess, remedy, whyVain } from './situation';
+import { aboutRemoved, afterSuccess, futility, remedy, whyVain } from './situation';
 import { whileCampaigns, whileIn, whileLeads } from './stays-true';
 import { rivalsIn, votersFor, winningVotes } from './tallies';
 
@@ -38,7 +39,7 @@ export function toldCampaign(event: Event, term: number): Claim {
   const more = { about: about(actor), staysTrue: whileCampaigns(actor, term) };
   const inviter = step.effects.find((effect) => effect.type === 'because' && effect.rule === 'told-to-campaign');
   if (inviter?.type === 'because') {
-    const because = say('because.asked', { leader: nameIn(world, Number(inviter.facts.from) as ProcessId) });
+    const because = unusual(say('because.asked', { leader: nameIn(world, Number(inviter.facts.from) as ProcessId) }));
     return claimOf('campaigns', actor, values, { ...more, because, chapter: say('chapter.campaign') });
   }
   const change = leader?.context.stable.log.memberships.at(-1);
@@ -62,16 +63,17 @@ export function toldCampaign(event: Event, term: number): Claim {
   const cause = whyVain(world, actor);
   // If nothing has changed since its last attempt, the page has already said why it fails.
   const isKnown = last !== undefined && last.step > lastActBefore(event) && !isDeaf(world, actor);
-  const vain = cause !== null && isKnown ? say('because.tooFew') : cause;
+  const vain = cause !== null && isKnown ? unusual(say('because.tooFew')) : cause;
   if (isRival && isVoter(members, actor) && vain === null && world.processes.every((each) => termOf(each) <= term))
     return claimOf('rivals', actor, values, { ...more, because: unlessOff(world, 'rivals', values) });
   const { preVote, checkQuorum } = world.setup.config;
   // The dissertation (section 9.6) never lets a server agree to replace a leader that it hears. etcd does so only with check-quorum.
   const isUnprotected = preVote && !checkQuorum && leader !== null && reachesMajority(world, leader.id);
-  const unprotected = isUnprotected ? say('because.unprotected') : null;
+  const unprotected = isUnprotected ? unusual(say('because.unprotected')) : null;
   // After a pre-vote, the first one to ask for votes is not always the one that has lost patience first.
   const first = before.length === 0 && !preVote && isNewTerm(event, term) ? 'yes' : 'no';
-  return claimOf(last === undefined ? 'campaigns' : 'again', actor, values, {
+  const attempt = { ...values, ...futility(world, actor) };
+  return claimOf(last === undefined ? 'campaigns' : 'again', actor, attempt, {
     ...{ ...more, chapter: say('chapter.campaign') },
     because:
       (cause && membersOf(world, actor).outgoing.length === 0 ? ownList(world, actor, 'vain') : null) ??
@@ -79,7 +81,7 @@ export function toldCampaign(event: Event, term: number): Claim {
       unprotected ??
       (last?.facts.term === term - 1 ? lostTerm(world, actor, term - 1) : null) ??
       ownList(world, actor, 'able') ??
-      (isHurried(event) ? say('because.hurried') : unlessOff(world, 'campaigns', { first })),
+      (isHurried(event) ? unusual(say('because.hurried')) : unlessOff(world, 'campaigns', { first })),
     next: vain && remedy(world),
     terms: [say('term.roles')],
   });
@@ -92,7 +94,7 @@ function lostTerm(world: World<Raft>, id: ProcessId, old: number): Sentence | nu
     return term === old && votedFor !== null && votedFor !== id ? [] : [each.id];
   });
   const isLost = isOneLeaderATerm(world) && !areEnough(membersOf(world, id), free);
-  return isLost ? say('because.lostTerm', { old }) : null;
+  return isLost ? unusual(say('because.lostTerm', { old })) : null;
 }
 
 /** The page counts other voters than this candidate, which could be one that was removed. */
@@ -100,7 +102,9 @@ function ownList(world: World<Raft>, id: ProcessId, kind: 'vain' | 'able'): Sent
   const own = votersOf(membersOf(world, id));
   const differs = (voters: readonly ProcessId[]): boolean => voters.join() !== own.join();
   const hasOther = world.processes.some((each) => differs(votersOf(membersOf(world, each.id))));
-  return hasOther && differs(overviewOf(world).voters) ? say('because.ownList', { count: own.length, kind }) : null;
+  return hasOther && differs(overviewOf(world).voters)
+    ? unusual(say('because.ownList', { count: own.length, kind }))
+    : null;
 }
 
 /** A server that has missed an election can ask for a term that others have begun before it. */
@@ -270,8 +274,8 @@ export function toldVote({ world, actor }: Event, candidate: ProcessId, term: nu
       staysTrue: whileCampaigns(candidate, term),
       because:
         whyUnheard(world, candidate, given) ??
-        (missed > 0 ? say('because.votesMissed', { missed }) : null) ??
-        (members.outgoing.length > 0 ? say('because.joint') : unlessOff(world, id, count)),
+        (missed > 0 ? unusual(say('because.votesMissed', { missed })) : null) ??
+        (members.outgoing.length > 0 ? unusual(say('because.joint')) : unlessOff(world, id, count)),
       about: about(candidate, ...given),
     },
   );
@@ -284,7 +288,7 @@ function whyUnheard(world: World<Raft>, candidate: ProcessId, given: readonly Pr
     const canAnswer = isOpen(world, id, candidate) && (status !== 'down' || given.includes(id));
     return id === candidate || (role?.type === 'candidate' && role.votes[id]) || canAnswer ? [id] : [];
   });
-  return areEnough(membersOf(world, candidate), heard) ? null : say('because.unheard');
+  return areEnough(membersOf(world, candidate), heard) ? null : unusual(say('because.unheard'));
 }
 
 /** Votes can wait for a candidate, for example during a pause. Then it wins a term that is over. */
@@ -343,7 +347,7 @@ export function toldLeader(world: World<Raft>, id: ProcessId): Claim {
   const { term = 0 } = contextOf(processOf(world, id))?.stable ?? {};
   const old = cutOffLeader(world, id);
   if (old !== undefined) {
-    const because = say('because.twoLeaders', { old: nameIn(world, old.id), older: termOf(old) });
+    const because = unusual(say('because.twoLeaders', { old: nameIn(world, old.id), older: termOf(old) }));
     const staysTrue = (later: World<Raft>): boolean => leads(later) && cutOffLeader(later, id) !== undefined;
     return claimOf('leads', id, { name, term }, { ...more, staysTrue, because, terms, isKey: true });
   }
@@ -358,8 +362,9 @@ export function toldLeader(world: World<Raft>, id: ProcessId): Claim {
 /** The list of a leader can be newer than its election. Then it may have no majority of that list, or no vote in it. */
 function whyLeads(world: World<Raft>, id: ProcessId): Sentence {
   const { voters, outgoing } = membersOf(world, id);
-  if (outgoing.length > 0) return reachesMajority(world, id) ? unlessOff(world, 'leadsJoint') : say('because.joint');
-  if (!voters.includes(id)) return say('because.leadsWithoutVote');
+  if (outgoing.length > 0)
+    return reachesMajority(world, id) ? unusual(unlessOff(world, 'leadsJoint')) : unusual(say('because.joint'));
+  if (!voters.includes(id)) return unusual(say('because.leadsWithoutVote'));
   return unlessOff(world, 'leads', { need: majority(voters.length), count: voters.length });
 }
 

@@ -5,6 +5,7 @@ import { arrivalIn, worldAt } from '../../../../engine/kernel/run';
 import type { Past, WhatIf } from '../../../../engine/kernel/story';
 import { at, toArray } from '../../../../engine/kernel/vector';
 import { nameIn, processOf, type World } from '../../../../engine/kernel/world';
+import { unusual } from '../../../shared/key-sentences';
 import { majority } from '../../../shared/quorum';
 import { about } from '../../../shared/story';
 import { isWrite } from '../../model/commands';
@@ -70,7 +71,7 @@ export function commitClaim({ past, step, world, actor }: Event, index: number):
     const known = Math.max(0, ...commits.map(({ facts }) => Number(facts.index)));
     const write = entryTerm === term ? olderWrite(log, known, index) : null;
     const because = write
-      ? unlessOff(world, 'survived', { term: write.term, name: nameIn(world, actor) })
+      ? unusual(unlessOff(world, 'survived', { term: write.term, name: nameIn(world, actor) }))
       : unlessOff(world, 'older');
     const named = write ? entryName(write.command, write.term) : {};
     const next = hasErased(past, before?.step ?? -1) ? ifSaved : more.next;
@@ -91,7 +92,7 @@ export function commitClaim({ past, step, world, actor }: Event, index: number):
       });
   return claimOf('committed', null, values, {
     ...more,
-    because,
+    because: hasSnapshot || isJoint || isOthers ? unusual(because) : because,
     terms: [...more.terms, say('term.commitIndex')],
     staysTrue: (later) => isSafe(later, index),
   });

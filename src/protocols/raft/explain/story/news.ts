@@ -6,6 +6,7 @@ import type { Past } from '../../../../engine/kernel/story';
 import type { Step } from '../../../../engine/kernel/trace';
 import { at, toArray } from '../../../../engine/kernel/vector';
 import { nameIn, processOf, type World } from '../../../../engine/kernel/world';
+import { unusual } from '../../../shared/key-sentences';
 import { about } from '../../../shared/story';
 import type { Raft } from '../../model/state';
 import { contextOf, membersOf, stateOf } from '../cluster';
@@ -31,7 +32,7 @@ import { refusedVote } from './refused-vote';
 import { refusedEntries, repairRules, stepsBack } from './repair-claims';
 import { isRoutine, routineClaim } from './routine';
 import { claimOf, say } from './say';
-import { aboutRemoved, afterSuccess, vacant, whyVain } from './situation';
+import { aboutRemoved, afterSuccess, futility, vacant, whyVain } from './situation';
 import { whileIn } from './stays-true';
 import { rivalsIn } from './tallies';
 import { bringsList, toldList, toldListVote } from './two-lists';
@@ -174,11 +175,12 @@ function because(event: Event, rule: string, facts: Facts): Claim | null {
   return claimOf(
     'asksFirst',
     actor,
-    { name },
+    { name, ...futility(world, actor) },
     {
       ...{
         because:
-          whyVain(world, null) ?? say(reachesMajority(world, actor) ? 'because.asksFirst' : 'because.asksInVain'),
+          whyVain(world, null) ??
+          (reachesMajority(world, actor) ? say('because.asksFirst') : unusual(say('because.asksInVain'))),
         about: about(actor),
       },
       staysTrue: whileIn('preCandidate', actor),
@@ -218,8 +220,8 @@ function stepsDown(event: Event): Claim {
       ? say('because.stepsDown.alone', values)
       : // With a rule off or an empty disk, a term can have two leaders.
         leader !== null && leader !== actor
-        ? say('because.stepsDown.rival', { leader: nameIn(world, leader), ...values })
-        : say(isLearner ? 'because.stepsDown.learns' : 'because.stepsDown.left', values);
+        ? unusual(say('because.stepsDown.rival', { leader: nameIn(world, leader), ...values }))
+        : unusual(say(isLearner ? 'because.stepsDown.learns' : 'because.stepsDown.left', values));
   return claimOf(
     'stepsDown',
     actor,

@@ -3,6 +3,7 @@ import type { ProcessId } from '../../../../engine/kernel/ids';
 import type { Effect } from '../../../../engine/kernel/protocol';
 import { last } from '../../../../engine/kernel/vector';
 import { nameIn, processOf, type World } from '../../../../engine/kernel/world';
+import { unusual } from '../../../shared/key-sentences';
 import { about } from '../../../shared/story';
 import { everyone } from '../../model/members';
 import type { Raft, RaftRequest } from '../../model/state';
@@ -44,7 +45,7 @@ export function requestClaim(
     stateOf(server) !== 'leader' &&
     !everyone(overviewOf(world).members).includes(actor)
   )
-    return { because: say('because.noMember') };
+    return { because: unusual(say('because.noMember')) };
   if (request.type === 'get' && reads.length > 0)
     return stateOf(server) === 'leader'
       ? { because: unlessOff(world, 'confirms', { name }) }
@@ -56,7 +57,7 @@ export function requestClaim(
         ? request.type === 'numbered'
           ? whyNumbered(world, request)
           : whyProposed(world, actor, request)
-        : say('because.noMajority', { name }),
+        : unusual(say('because.noMajority', { name })),
     };
   const newcomers = newcomersOf(world, actor);
   if (newcomers.length > 0) return copyFirst(world, newcomers);
@@ -72,7 +73,9 @@ function entriesOfRequest(world: World<Raft>, leader: ProcessId): Claim['entries
 }
 
 const whyProposed = (world: World<Raft>, leader: ProcessId, { type }: RaftRequest): Sentence =>
-  membersOf(world, leader).outgoing.length > 0 ? say('because.joint') : unlessOff(world, 'proposes', { kind: type });
+  membersOf(world, leader).outgoing.length > 0
+    ? unusual(say('because.joint'))
+    : unlessOff(world, 'proposes', { kind: type });
 
 const named = (world: World<Raft>, leader: ProcessId | null): Sentence =>
   leader === null

@@ -3,6 +3,7 @@ import { mapGet } from '../../../../engine/kernel/persistent-map';
 import type { Effect, Facts } from '../../../../engine/kernel/protocol';
 import { toArray } from '../../../../engine/kernel/vector';
 import { nameIn, processOf, type World } from '../../../../engine/kernel/world';
+import { unusual } from '../../../shared/key-sentences';
 import { about } from '../../../shared/story';
 import { type Command, type Numbered, writeIn } from '../../model/commands';
 import type { Raft, RaftRequest } from '../../model/state';
@@ -66,5 +67,5 @@ export function whyNumbered({ requests, setup }: World<Raft>, { client, number }
   );
   const isUnanswered = tries.length > 1 && tries.every(({ outcome }) => outcome?.type !== 'answered');
   const values = { client: clientName(client), number };
-  return isUnanswered ? say('because.again', values) : unlessOff({ setup }, 'numbered', values);
+  return isUnanswered ? unusual(say('because.again', values)) : unlessOff({ setup }, 'numbered', values);
 }

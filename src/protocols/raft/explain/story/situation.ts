@@ -4,6 +4,7 @@ import type { ProcessId } from '../../../../engine/kernel/ids';
 import { inFlight } from '../../../../engine/kernel/intervene';
 import type { WhatIf } from '../../../../engine/kernel/story';
 import { hasCutLink, isRunning, nameIn, processOf, type World } from '../../../../engine/kernel/world';
+import { unusual } from '../../../shared/key-sentences';
 import { majority } from '../../../shared/quorum';
 import { about, ifDies } from '../../../shared/story';
 import { sendersTo } from '../../../shared/upcoming';
@@ -68,8 +69,8 @@ export function whyMajority(world: World<Raft>, members: Members): Sentence {
   const old = { oldCount: outgoing.length, oldNeed: majority(outgoing.length) };
   const names = world.processes.flatMap(({ id }) => (isVoter(members, id) ? nameIn(world, id) : []));
   return names.length > 1 && values.need === values.count && old.oldNeed === old.oldCount
-    ? say('because.jointNeedsAll', { others: names.slice(0, -1), last: names.at(-1) ?? '' })
-    : say('because.jointNeeds', { ...values, ...old });
+    ? unusual(say('because.jointNeedsAll', { others: names.slice(0, -1), last: names.at(-1) ?? '' }))
+    : unusual(say('because.jointNeeds', { ...values, ...old }));
 }
 
 /** An old leader does not answer reads, because it cannot confirm that it still leads. */
@@ -130,7 +131,7 @@ export function whyCutOff(world: World<Raft>, id: ProcessId): Sentence {
   if (outgoing.length > 0) return whyMajority(world, members);
   return voters.includes(id)
     ? say('because.cutOff', { have: reachedBy(world, id).length, count: voters.length })
-    : say('because.cutOffWithoutVote');
+    : unusual(say('because.cutOffWithoutVote'));
 }
 
 /** Why the election of a server fails, or any election. Null if it can win. */
@@ -139,17 +140,27 @@ export function whyVain(world: World<Raft>, id: ProcessId | null): Sentence | nu
   const isVoteDue = (server: Server): boolean =>
     sendersTo(world, server.id, (message) => message.type === 'Vote' && message.granted).length > 0;
   if (world.setup.rulesOff.includes('votes-of-this-term') && world.processes.some(isVoteDue)) return null;
-  if (id !== null && isDeaf(world, id)) return say('because.deaf', { who: 'it' });
+  if (id !== null && isDeaf(world, id)) return unusual(say('because.deaf', { who: 'it' }));
   const isDeafVoter = (server: Server): boolean =>
     isVoter(membersOf(world, server.id), server.id) && isDeaf(world, server.id);
   if (!canAnyWin(world) && !isListDue(world))
-    return say(world.processes.some(isDeafVoter) ? 'because.deaf' : 'because.vain', { who: 'nobody' });
+    return unusual(say(world.processes.some(isDeafVoter) ? 'because.deaf' : 'because.vain', { who: 'nobody' }));
   if (id === null || reachesMajority(world, id)) return null;
-  return showsLists(world) ? whomMissed(world, id) : say('because.vain', { who: 'it' });
+  return unusual(showsLists(world) ? whomMissed(world, id) : say('because.vain', { who: 'it' }));
+}
+
+/** The value for the election of a server, or any election, that fails only because too few voters are in reach. */
+export function futility(world: World<Raft>, id: ProcessId | null): { readonly isFutile?: true } {
+  if (id === null ? canAnyWin(world) : reachesMajority(world, id)) return {};
+  const { members } = overviewOf(world);
+  const isPlain = world.processes.every(
+    (each) => !isDeaf(world, each.id) && haveSameVoters(membersOf(world, each.id), members),
+  );
+  return isPlain ? { isFutile: true } : {};
 }
 
 export const vacant = (world: World<Raft>): Claim =>
-  claimOf('vacant', null, {}, { because: whyVain(world, null) ?? say('because.vacant') });
+  claimOf('vacant', null, futility(world, null), { because: whyVain(world, null) ?? say('because.vacant') });
 
 function noSide(world: World<Raft>): Claim | null {
   const { leader, members } = overviewOf(world);

@@ -1,0 +1,96 @@
+import type { KeySentence, KeySentences } from '../../../../engine/kernel/key-sentences';
+import type { Claim, StorySentence } from '../../../../engine/kernel/story';
+import { bothLeaders, haveSameOldLeader, isPlainWait, oldLeaderIn } from '../../../shared/faults/wait-lines';
+import { sharedKeySentences } from '../../../shared/key-sentences';
+import type { ClaimKind } from './kinds';
+import { say } from './say';
+
+type Kind = ClaimKind | 'restored' | 'waiting';
+type Row = KeySentence<Kind>;
+
+const line = (id: string, { says, because }: Claim): StorySentence =>
+  say(`key.${id}`, { ...because?.values, ...says.values });
+
+const haveSame =
+  (value: string) =>
+  (own: Claim, later: Claim): boolean =>
+    own.says.values[value] === later.says.values[value];
+
+const votes: readonly Kind[] = ['votes', 'enoughVotes'];
+const deadlocks: readonly Kind[] = ['tooFew', 'noSide', 'keepFailing', 'keepsAsking', 'waiting'];
+const retries: readonly Kind[] = ['campaigns', 'again', 'asksFirst', 'vacant', 'keepFailing', 'keepsAsking', 'waiting'];
+
+/** Whether all that a claim tells is that some servers get no majority. */
+const isStuck = (claim: Claim): boolean =>
+  oldLeaderIn(claim) === null && (claim.says.values.isFutile === true || deadlocks.some((kind) => kind === claim.kind));
+const areStuck = (own: Claim, later: Claim): boolean => isStuck(own) && isStuck(later);
+
+/** A minority tries forever. One sentence stands for all its attempts. */
+const stuck: Row = {
+  covers: retries,
+  isRelated: areStuck,
+  coversUnusual: areStuck,
+  saysUnusual: (claim) => (isPlainWait(claim) ? claim.says : null),
+};
+
+/** An election that can succeed covers its votes. A futile one covers the next futile ones. */
+const election: Row = {
+  covers: [...votes, ...retries],
+  isRelated: (own, later) =>
+    isStuck(own) ? isStuck(later) : votes.some((kind) => kind === later.kind) && haveSame('term')(own, later),
+  coversUnusual: areStuck,
+  saysUnusual(claim) {
+    if (isStuck(claim)) return line('futile', claim);
+    return typeof claim.because?.values.old === 'number' ? line('lostTerm', claim) : null;
+  },
+};
+
+export const keySentences: KeySentences<Kind> = {
+  ...sharedKeySentences,
+  opening: {},
+
+  asksFirst: { ...stuck, saysUnusual: (claim) => (isStuck(claim) ? line('futilePreVote', claim) : null) },
+  campaigns: {
+    ...election,
+    says: (claim) => (claim.because?.values.first === 'yes' ? line('timedOut', claim) : claim.says),
+  },
+  again: election,
+  rivals: { covers: votes, isRelated: haveSame('term') },
+  votes: { covers: votes, isRelated: haveSame('name') },
+  enoughVotes: {},
+  refuses: { says: (claim) => claim.contest && line('refuses', claim), covers: ['votes'] },
+  ignores: { says: (claim) => line('ignores', claim), covers: ['ignores'], isRelated: haveSame('name') },
+  split: {},
+  tooOld: {},
+  givesUp: { says: (claim) => line('givesUp', claim) },
+  followsAgain: {},
+  leads: {
+    covers: ['firstEntry', 'leads', 'waiting'],
+    isRelated: (own, later) => (later.kind === 'waiting' ? haveSameOldLeader(own, later) : own.actor === later.actor),
+    coversUnusual: haveSameOldLeader,
+    saysUnusual: bothLeaders,
+    isOutcome: true,
+  },
+  firstEntry: {},
+  cutOff: {},
+  stepsDown: { says: (claim) => line(claim.because?.values.from === undefined ? 'alone' : 'outdated', claim) },
+
+  tooFew: {
+    ...stuck,
+    says: (claim) => line('tooFew', claim),
+    saysUnusual: (claim) => (isPlainWait(claim) ? line('tooFew', claim) : null),
+    isOutcome: true,
+  },
+  noSide: { ...stuck, isOutcome: true },
+  vacant: { ...stuck, saysUnusual: (claim) => (isStuck(claim) ? line('hopeless', claim) : null) },
+  keepFailing: stuck,
+  keepsAsking: stuck,
+  waiting: { ...stuck, saysUnusual: ({ says }) => says },
+
+  committed: {},
+  older: { saysUnusual: (claim) => (claim.because?.isGeneral ? null : line('survived', claim)) },
+  mismatch: { covers: ['stepsBack'], isRelated: (own, later) => own.says.values.name === later.says.values.to },
+  stepsBack: {},
+  lacks: { says: (claim) => line('lacks', claim), covers: ['lacks'] },
+  caughtUp: { covers: ['caughtUp'] },
+};
