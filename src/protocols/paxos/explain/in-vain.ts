@@ -3,6 +3,7 @@ import type { ProtocolTypes } from '../../../engine/kernel/protocol';
 import type { Past } from '../../../engine/kernel/story';
 import { at, last } from '../../../engine/kernel/vector';
 import { nameIn, processOf, type World } from '../../../engine/kernel/world';
+import { unusual } from '../../shared/key-sentences';
 import { isQuorum, needed, type Phase, type Quorums } from '../model/quorums';
 import { reachedBy } from './reached-by';
 import type { Claim } from './story/kinds';
@@ -52,6 +53,6 @@ export function inVain<P extends Variant>(past: Past<P>, { milestone, process }:
     'inVain',
     process,
     values,
-    quorums.type === 'grid' ? { because: say('because.noLine', { phase }) } : {},
+    quorums.type === 'grid' ? { because: unusual(say('because.noLine', { phase })) } : {},
   );
 }

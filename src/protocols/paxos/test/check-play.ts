@@ -1,11 +1,13 @@
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
 import type { Claim } from '../../../engine/kernel/story';
+import { restingScene } from '../../../engine/story/key-scenes';
 import { type PlayChecker, pastAt, repeatedHeadlines, untoldLosses } from '../../shared/test/play';
 import { story as commitStory } from '../explain/commit/story';
 import { story as fastStory } from '../explain/fast/story';
 import { story } from '../explain/story/story';
 import * as commit from './story/commit-truths';
 import * as fast from './story/fast-truths';
+import { keyProblems } from './story/key-truths';
 import { multiTruths } from './story/multi-truths';
 import { playReasons } from './story/play-reasons';
 import { falseIn, prefix, problemsIn } from './story/problems';
@@ -27,13 +29,14 @@ export const checkPlay: PlayChecker<ProtocolTypes> = (play) => {
   return [
     ...problemsIn(trace, told),
     ...scenes.flatMap(({ step, claim }) => falseAt(step, claim)),
-    ...falseAt(trace.steps.length - 1, scenes.at(-1).claim),
+    ...[scenes.at(-1), restingScene(play.keys.at(-1))].flatMap(({ claim }) => falseAt(trace.steps.length - 1, claim)),
     ...untoldLosses(play, ({ step, claim: { kind, says, because } }, { outcome }) =>
       outcome.result?.error === 'ABORTED'
         ? kind === 'decided.abort'
         : step === outcome.step && [says, because].some((each) => losses.includes(each?.id)),
     ),
     ...repeatedHeadlines(play),
+    ...keyProblems(play),
   ];
 };
 

@@ -3,6 +3,7 @@ import type { Facts } from '../../../../engine/kernel/protocol';
 import { at, last, slice } from '../../../../engine/kernel/vector';
 import { wordTerm } from '../../../../engine/kernel/word-term';
 import { hasCutLink, isRunning, nameIn, processOf } from '../../../../engine/kernel/world';
+import { unusual } from '../../../shared/key-sentences';
 import { about, claim, ifDies, news } from '../../../shared/story';
 import { sendersTo } from '../../../shared/upcoming';
 import { isTwoPhase } from '../../model/commit/participant';
@@ -93,7 +94,10 @@ function tell(past: CommitPast, reached: Milestone): Claim | null {
         );
       const hope = !acceptorsLeft(world).canFinish ? 'tooFew' : hasCutLink(world) ? 'cut' : 'paxos';
       const kind = isTwoPhase(past.setup) ? 'twoPhase' : hope;
-      return claimOf('asksToFinish', process, { ...values, to, kind });
+      const asks = { ...values, to, kind };
+      const more =
+        kind === 'tooFew' || kind === 'twoPhase' ? { because: unusual(say('because.asksToFinish', asks)) } : {};
+      return claimOf('asksToFinish', process, asks, more);
     }
     case 'prepared':
       return takesOver(past, reached, values);
@@ -232,7 +236,8 @@ function tellDeath(past: CommitPast, act: Claim, process: ProcessId): Claim {
   // During a cut, the number of acceptors does not say whether they can finish.
   if (canFinish && hasCutLink(world)) return act;
   const kind = !canFinish ? 'tooFewLeft' : process === leaders[0] ? 'canFinish' : 'enoughLeft';
-  return { ...act, because: say(`because.${kind}`, left) };
+  const because = say(`because.${kind}`, left);
+  return { ...act, because: kind === 'enoughLeft' ? because : unusual(because) };
 }
 
 /** Whether a participant has said Yes, and no message with the outcome is on its way to it. */

@@ -6,6 +6,7 @@ import type { CommitMessage, PaxosCommit, Votes } from '../../model/commit/state
 import { messageName } from '../label';
 import { withBallotColours } from '../story/ballot-colours';
 import { commitFields } from '../story/fields';
+import { commitKeySentences } from '../story/key-sentences';
 import { ballotToken, say, token } from '../story/parts';
 import { buttons, hasBegun } from './buttons';
 import { claims } from './claims';
@@ -22,6 +23,7 @@ const plain: Story<PaxosCommit> = {
   face,
   ring,
   claims,
+  keySentences: () => commitKeySentences,
   place,
   tallies,
   tokens: (message) =>

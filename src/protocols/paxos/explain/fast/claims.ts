@@ -6,6 +6,7 @@ import type { Past, WhatIf } from '../../../../engine/kernel/story';
 import { at, last, slice } from '../../../../engine/kernel/vector';
 import { wordTerm } from '../../../../engine/kernel/word-term';
 import { isRunning, nameIn, processOf, type World } from '../../../../engine/kernel/world';
+import { unusual } from '../../../shared/key-sentences';
 import { about, ifDies } from '../../../shared/story';
 import type { FastPaxos } from '../../model/fast/state';
 import { writeRequest } from '../dialect/request-words';
@@ -232,7 +233,7 @@ function tellAct(past: FastPast, act: Claim): Claim {
     const doesFirstWin = !past.setup.rulesOff.includes('one-vote-a-ballot');
     const usual = !isDirect ? say('because.noDetour') : doesFirstWin ? say('because.firstWins') : null;
     const chosen = chosenIn(past)?.value;
-    const because = chosen === undefined ? usual : say('because.offersLate', { chosen });
+    const because = chosen === undefined ? usual : unusual(say('because.offersLate', { chosen }));
     const next = another(past, request.value);
     return claimOf(isRival ? 'offersToo' : 'offers', process, values, { because, chapter, next });
   }
@@ -264,5 +265,5 @@ function fewer({ head: { world }, setup }: FastPast, act: Claim, id: ProcessId):
   const hasVoted = down.some(({ disk }) => disk.stable.accepted !== null);
   if (!acceptors.includes(id) || up >= fast || isOver || hasVoted) return act;
   const values = { classic, fast, up, count: acceptors.length };
-  return { ...act, because: say(up < classic ? 'because.tooFew' : 'because.onlyClassic', values) };
+  return { ...act, because: unusual(say(up < classic ? 'because.tooFew' : 'because.onlyClassic', values)) };
 }

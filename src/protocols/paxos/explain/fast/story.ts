@@ -2,6 +2,7 @@ import type { Story } from '../../../../engine/kernel/story';
 import { isRunning } from '../../../../engine/kernel/world';
 import type { FastPaxos } from '../../model/fast/state';
 import { withBallotColours } from '../story/ballot-colours';
+import { fastKeySentences } from '../story/key-sentences';
 import { say } from '../story/parts';
 import { canSucceed, placeIn } from '../story/place';
 import { plainStory } from '../story/story';
@@ -10,6 +11,7 @@ import { tallies } from './tallies';
 
 const plain: Story<FastPaxos> = {
   ...{ ...plainStory, claims },
+  keySentences: () => fastKeySentences,
   /** In memory, an acceptor remembers that it may accept any value. */
   place: placeIn((member) => {
     if (!isRunning(member)) return {};

@@ -15,6 +15,7 @@ import {
 import { at, last } from '../../../../engine/kernel/vector';
 import { wordTerm } from '../../../../engine/kernel/word-term';
 import { isRunning, nameIn, processOf, type World } from '../../../../engine/kernel/world';
+import { unusual } from '../../../shared/key-sentences';
 import { ringOf } from '../../../shared/ring';
 import { about, claim, ifDies, named, news, placeCache, plainPlace } from '../../../shared/story';
 import { ballotAfter } from '../../model/ballots';
@@ -29,6 +30,7 @@ import { messageName } from '../label';
 import { reachedBy } from '../reached-by';
 import { withBallotColours } from '../story/ballot-colours';
 import { multiFields } from '../story/fields';
+import { multiKeySentences } from '../story/key-sentences';
 import type { Claim } from '../story/kinds';
 import {
   ballotToken,
@@ -70,6 +72,7 @@ const plain: Story<MultiPaxos> = {
   face,
   ring: (server, { setup }) => ringOf(server, 'silence', say('ring.silence'), setup.config.patience[1]),
   claims,
+  keySentences: () => multiKeySentences,
   place,
   tokens: (message) => named(messageName(message), marksOf(message)),
   tallies,
@@ -275,12 +278,12 @@ function refused(past: MultiPast, act: Claim): Claim {
   const asked = done?.act.type === 'request' ? done.act.process : null;
   const leader = past.setup.config.prepares === 'once' ? leaderOf(world) : null;
   if (leader !== null && (done?.act.type === 'crash' || done?.act.type === 'die') && !reachesQuorum(world, leader))
-    return { ...act, because: say('because.leadsAlone', { name: nameIn(past, leader) }) };
+    return { ...act, because: unusual(say('because.leadsAlone', { name: nameIn(past, leader) })) };
   if (asked === null) return act;
   const outcome = last(world.requests)?.outcome;
   if (outcome?.type !== 'answered' || outcome.result.error !== 'NOTLEADER')
     return reachedBy(world, asked).length > 0 && !reachesQuorum(world, asked)
-      ? { ...act, because: say('because.cutOff') }
+      ? { ...act, because: unusual(say('because.cutOff')) }
       : act;
   const { value } = outcome.result;
   return {

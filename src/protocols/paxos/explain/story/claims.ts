@@ -8,6 +8,7 @@ import { at, last, slice } from '../../../../engine/kernel/vector';
 import { wordTerm } from '../../../../engine/kernel/word-term';
 import { isRunning, nameIn, positionOf, processOf, type World } from '../../../../engine/kernel/world';
 import { hasFaultAct } from '../../../shared/act-claims';
+import { unusual } from '../../../shared/key-sentences';
 import { about, claim, news } from '../../../shared/story';
 import { newestOf, textOf } from '../../model/ballots';
 import type { FastPaxos } from '../../model/fast/state';
@@ -110,7 +111,12 @@ function refusalBy(past: PaxosPast, acceptor: ProcessId, step: number, facts: Fa
       processOf(worldAt(past, then), acceptor)?.disk.stable.promised === facts.promised,
   );
   const values = { ...facts, name: nameIn(past, acceptor) };
-  return claimOf('refuses', acceptor, values, hasSurvived ? { because: say('because.keptPromise', values) } : {});
+  return claimOf(
+    'refuses',
+    acceptor,
+    values,
+    hasSurvived ? { because: unusual(say('because.keptPromise', values)) } : {},
+  );
 }
 
 export const opening = ({ setup }: PaxosPast): Claim =>
@@ -240,7 +246,7 @@ function prepares(past: PaxosPast, reached: Milestone, values: Facts): Claim {
     const says = { ...say('claim.counts', count), listId: 'paxos.list.claim.counts' };
     return claimOf('counts', process, count, {
       says,
-      ...(isGrid && { because: say('because.line', { phase: 'promise' }) }),
+      ...(isGrid && { because: unusual(say('because.line', { phase: 'promise' })) }),
     });
   }
   // The usual reason says what these two rules demand.
@@ -252,7 +258,7 @@ function prepares(past: PaxosPast, reached: Milestone, values: Facts): Claim {
 /** A proposer that learns the value while it backs off still begins its next ballot. */
 export function triesAgain(past: PaxosPast, reached: Milestone, values: Facts): Claim {
   const learned = contextOf(processOf(past.head.world, reached.process))?.learned ?? null;
-  const more = learned === null ? {} : { because: say('because.knowsAlready', { learned }) };
+  const more = learned === null ? {} : { because: unusual(say('because.knowsAlready', { learned })) };
   return claimOf('triesAgain', reached.process, { ...values, kind: whyAgain(past, reached) }, more);
 }
 
@@ -268,7 +274,7 @@ function proposes(past: PaxosPast, reached: Milestone, values: Facts): Claim {
     const newer = newerPromise(past, reached);
     const because =
       tornIn(past, values) ??
-      (newer && say('because.proposesLate', { ...newer.facts, name: nameIn(past, newer.process) }));
+      (newer && unusual(say('because.proposesLate', { ...newer.facts, name: nameIn(past, newer.process) })));
     // It is free to choose although an acceptor has had another value.
     const isKey = [...slice(past.milestones)].some(
       (each) => each.milestone === 'accepted' && each.facts.value !== facts.value,

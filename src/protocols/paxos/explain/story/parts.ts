@@ -7,6 +7,7 @@ import { at, last, slice } from '../../../../engine/kernel/vector';
 import { isRunning, nameIn, processOf, type Reached, type World } from '../../../../engine/kernel/world';
 import { actClaims } from '../../../shared/act-claims';
 import { isFirstStart } from '../../../shared/is-first-start';
+import { unusual } from '../../../shared/key-sentences';
 import { about, alarm, claim, news } from '../../../shared/story';
 import { sendersTo } from '../../../shared/upcoming';
 import { textOf } from '../../model/ballots';
@@ -249,7 +250,7 @@ export const lostCount = <P extends ProtocolTypes>({ head }: Past<P>, act: Claim
 
 function withLostClients<P extends ProtocolTypes>(past: Past<P>, act: Claim): Claim {
   const count = lostCount(past, act);
-  return count === 0 ? act : { ...act, because: say('because.lostClient', { count }) };
+  return count === 0 ? act : { ...act, because: unusual(say('because.lostClient', { count })) };
 }
 
 const refusals = ['NOTAPROPOSER', 'NOTALEARNER', 'NOTAPARTICIPANT'];

@@ -13,6 +13,7 @@ import { buttons, nextValue, values } from './buttons';
 import { claims, offer } from './claims';
 import { face, ring } from './face';
 import { basicFields } from './fields';
+import { basicKeySentences } from './key-sentences';
 import { logs } from './logs';
 import { ballotToken, proposalToken, say, token } from './parts';
 import { canSucceed, place } from './place';
@@ -39,6 +40,7 @@ export const plainStory: Story<Paxos> = {
   face,
   ring,
   claims,
+  keySentences: () => basicKeySentences,
   place,
   tokens: (message) => named(messageName(message), marksOf(message)),
   fields: basicFields,

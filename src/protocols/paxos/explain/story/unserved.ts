@@ -1,6 +1,7 @@
 import type { Past } from '../../../../engine/kernel/story';
 import { toArray } from '../../../../engine/kernel/vector';
 import { nameIn, processOf } from '../../../../engine/kernel/world';
+import { unusual } from '../../../shared/key-sentences';
 import type { Paxos } from '../../model/state';
 import { chosenIn, contextOf } from '../group';
 import { hopelessPhase } from '../in-vain';
@@ -15,11 +16,14 @@ export function withUnserved(past: Past<Paxos>, told: Claim): Claim {
     const wanted = contextOf(processOf(world, act.process))?.proposer.wanted ?? null;
     return wanted === null || wanted === act.request.value
       ? told
-      : { ...told, because: told.because ?? say('because.keepsFirst', { name: nameIn(past, act.process), wanted }) };
+      : {
+          ...told,
+          because: told.because ?? unusual(say('because.keepsFirst', { name: nameIn(past, act.process), wanted })),
+        };
   }
   const count = lostCount(past, told);
   if (count === 0 || chosenIn(past) !== null) return told;
   const able = past.setup.config.proposers.find((id) => !hopelessPhase(world, id));
   const other = able === undefined ? 'none' : nameIn(past, able);
-  return { ...told, because: say('because.nothingChosen', { count, other }) };
+  return { ...told, because: unusual(say('because.nothingChosen', { count, other })) };
 }

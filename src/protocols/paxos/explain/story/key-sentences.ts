@@ -1,0 +1,92 @@
+import type { KeySentences } from '../../../../engine/kernel/key-sentences';
+import type { Claim, StorySentence } from '../../../../engine/kernel/story';
+import { bothLeaders, haveSameOldLeader, isPlainWait } from '../../../shared/faults/wait-lines';
+import { sharedKeySentences } from '../../../shared/key-sentences';
+import type { ClaimKind } from './kinds';
+import { say } from './parts';
+
+type Table = KeySentences<ClaimKind | 'restored' | 'waiting'>;
+
+const line = ({ kind, says }: Claim): StorySentence => say(`key.${kind}`, says.values);
+
+const everyVariant: Table = {
+  ...sharedKeySentences,
+  triesAgain: { says: (claim) => (claim.says.values.kind === undefined ? null : line(claim)) },
+  // Proposers without a quorum try forever. One sentence stands for all their ballots.
+  inVain: {
+    covers: ['inVain', 'waiting'],
+    coversUnusual: (_, later) => isPlainWait(later),
+    saysUnusual: (claim) => (isPlainWait(claim) ? claim.says : null),
+  },
+  waiting: { saysUnusual: ({ says }) => says },
+};
+
+const oneValue: Table = {
+  ...everyVariant,
+  opening: {},
+  refuses: { says: line },
+  chosen: { says: line, covers: ['learned'] },
+  learned: { covers: ['learned'] },
+};
+
+export const basicKeySentences: Table = {
+  ...oneValue,
+  asksMain: {},
+  prepares: { covers: ['counts'], isRelated: (own, later) => own.actor === later.actor },
+  counts: {},
+  proposes: {},
+  mustPropose: {},
+  backsOff: {},
+};
+
+/** The repair of a collision stays whole, because only its reason says why that value wins. */
+export const fastKeySentences: Table = { ...oneValue, opened: {}, offers: {}, offersToo: {}, collision: {} };
+
+export const multiKeySentences: Table = {
+  ...everyVariant,
+  multi: {},
+  wantsToLead: {},
+  preparesFor: {},
+  leadsOnce: {},
+  leadsAll: {
+    covers: ['waiting'],
+    isRelated: haveSameOldLeader,
+    coversUnusual: haveSameOldLeader,
+    saysUnusual: bothLeaders,
+  },
+  slotChosen: {
+    says: line,
+    covers: ['slotKnown'],
+    isRelated: (own, later) => own.says.values.slot === later.says.values.slot,
+  },
+  slotKnown: {},
+  givesUp: {},
+  stepsDown: { says: line },
+};
+
+const aborts: readonly ClaimKind[] = ['undoes', 'abortsUnasked'];
+
+export const commitKeySentences: Table = {
+  ...everyVariant,
+  waitFor: {},
+  transfer: { says: line, covers: ['saidYes'] },
+  requested: { says: line, covers: ['saidYes', 'fixed.commit'] },
+  saidYes: { says: line, covers: ['saidYes'] },
+  saidNo: { covers: ['saidYes', 'fixed.abort'] },
+  asksToFinish: {},
+  stopsWaiting: {},
+  startsBallot: {},
+  takesOver: {},
+  proposesNo: { covers: ['fixed.abort'] },
+  keepsNo: { covers: ['fixed.abort'] },
+  keepsYes: { covers: ['fixed.commit'] },
+  'fixed.commit': {},
+  // After a lost disk, it has no reason that the line could tell.
+  'decided.commit': { says: (claim) => claim.because && line(claim), covers: ['commits'] },
+  'decided.abort': { covers: aborts },
+  commits: { covers: ['commits'] },
+  undoes: { covers: aborts },
+  abortsUnasked: { covers: aborts },
+  'all.commit': {},
+  'all.abort': {},
+};
