@@ -4,14 +4,22 @@ import { clusterStatus, endNote, isPausedAtAlarm } from '../../state/player/live
 import { mostUnattendedSteps } from '../../state/player/live/life';
 import { usePlayer } from '../../state/player/use-player';
 
-/** Says that the run ends, or what a live cluster does after its story. */
-export function EndNote({ isOver }: { readonly isOver: boolean }): JSX.Element | null {
+interface EndNoteProps {
+  readonly isOver: boolean;
+  /** It can be empty. */
+  readonly tallyNote: string;
+}
+
+/** The one message below the cards: why time rushes or stands still, else the note of the tally, else that nothing more will happen. */
+export function EndNote({ isOver, tallyNote }: EndNoteProps): JSX.Element | null {
   const t = useWords();
   const clockNote = useClockNote();
   const note = usePlayer(endNote);
+  const isHalted = usePlayer((state) => clusterStatus(state) === 'paused' || clusterStatus(state) === 'full');
   const pauseNote = usePlayer(isPausedAtAlarm) ? t('story.cluster.paused') : null;
-  const text = clockNote ?? (isOver && note !== null ? t(note) : pauseNote);
-  return text === null ? null : <span data-testid={isOver ? 'over' : 'clock-note'}>{text}</span>;
+  const end = isOver && note !== null ? t(note) : '';
+  const text = clockNote ?? pauseNote ?? (isHalted ? end || tallyNote : tallyNote || end);
+  return text === '' ? null : <span data-testid={isOver ? 'over' : undefined}>{text}</span>;
 }
 
 /** Why the clock rushes or has paused by itself. The page says that even where it has little room. */

@@ -26,10 +26,7 @@ interface QuorumRowProps {
   readonly answer?: string;
 }
 
-/**
- * The line below the cards: who counts already, a note, and the key. The note has its texts in the order of their importance,
- * and shows those that have room.
- */
+/** The line below the cards: who counts already, one message, and the key. */
 export function QuorumRow(props: QuorumRowProps): JSX.Element {
   const { tally, more = 0, next, contest = null, isOver = false, reason, answer = '' } = props;
   const t = useWords();
@@ -53,9 +50,8 @@ export function QuorumRow(props: QuorumRowProps): JSX.Element {
         )}
         {answer === '' ? (
           <div className="story-note">
-            <EndNote isOver={isOver} />
+            <EndNote isOver={isOver} tallyNote={note === reason ? '' : note} />
             {contest && <ContestLine contest={contest} />}
-            {note !== '' && note !== reason && <span>{note}</span>}
           </div>
         ) : (
           <p className="story-answer">{answer}</p>
