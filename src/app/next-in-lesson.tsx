@@ -1,6 +1,7 @@
 import type { JSX } from 'react';
 import { NextInLesson } from '../features/course/ui/around/next-in-lesson';
 import { browserStudyStore } from '../features/practice/ui/study-storage';
+import { packages } from '../protocols/packages';
 import type { PageStore } from '../state/page/contract';
 import { browserClock } from '../ui/hooks/browser-clock';
 import { lateData } from '../ui/late/late';
@@ -8,12 +9,15 @@ import { shippedLessons } from './lessons';
 import { loadProtocols } from './registry';
 import { startRound } from './start-round';
 
+const topics = Object.fromEntries(packages.flatMap(({ lessonTopics = {} }) => Object.entries(lessonTopics)));
+
 export function nextInLessonOver(page: PageStore): () => JSX.Element {
   const store = browserStudyStore(page);
   const lateWorkshop = lateData(async () => ({ registry: await loadProtocols(page), clock: browserClock(window) }));
   return () => (
     <NextInLesson
       lessons={shippedLessons}
+      topics={topics}
       store={store}
       practise={(practised) => void startRound(page, practised)}
       lateWorkshop={() => lateWorkshop('')}

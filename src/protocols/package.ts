@@ -4,6 +4,7 @@ import type { Algorithm } from '../engine/kernel/algorithm';
 import type { Explainer } from '../engine/kernel/describe';
 import type { ProtocolEntry } from '../engine/kernel/entry';
 import type { Exam } from '../engine/kernel/exam';
+import type { LessonTopics } from '../engine/kernel/lesson-topics';
 import type { Model } from '../engine/kernel/model';
 import type { ProtocolTypes } from '../engine/kernel/protocol';
 import type { SearchHints } from '../engine/kernel/search-hints';
@@ -30,6 +31,8 @@ export interface ProtocolPackage {
   readonly place: number;
   /** For a lesson, the rules that it teaches and that the user can write. Each has the text `own.RULE.title`. */
   readonly rulesOfLessons?: Readonly<Record<string, readonly string[]>>;
+  /** For each protocol, the lessons to offer after an act of the user. */
+  readonly lessonTopics?: Readonly<Record<string, LessonTopics>>;
   /** The address of its `index.ts`. In Node, texts and scenarios are read from that folder. */
   readonly home: string;
   /** The names that scenarios use for its protocols. */

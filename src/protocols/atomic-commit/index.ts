@@ -1,10 +1,12 @@
 import type { ProtocolPackage } from '../package';
+import { lessonTopics } from './lesson-topics';
 
 /** Atomic commit: two-phase commit with its presumptions, and three-phase commit. */
 export const atomicCommit: ProtocolPackage = {
   name: 'atomic-commit',
   place: 2,
   rulesOfLessons: { 'all-or-nothing': ['decide'], 'why-2pc-blocks': ['inDoubt'], 'third-phase': ['terminate'] },
+  lessonTopics,
   home: import.meta.url,
   protocols: ['two-phase-commit', 'three-phase-commit'],
   load: () => import('./entries'),

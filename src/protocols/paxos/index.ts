@@ -1,10 +1,12 @@
 import type { ProtocolPackage } from '../package';
+import { lessonTopics } from './lesson-topics';
 
 /** Paxos for one value, Multi-Paxos for a log of values, and Paxos Commit for a transaction. */
 export const paxos: ProtocolPackage = {
   name: 'paxos',
   place: 4,
   rulesOfLessons: { 'choosing-one-value': ['promises', 'pickValue'], 'two-proposers': ['onAccept'] },
+  lessonTopics,
   home: import.meta.url,
   protocols: ['paxos', 'multi-paxos', 'fast-paxos', 'paxos-commit'],
   load: () => import('./entries'),

@@ -1,4 +1,5 @@
 import type { ProtocolPackage } from '../package';
+import { lessonTopics } from './lesson-topics';
 
 /** Raft, as in Ongaro's dissertation. */
 export const raft: ProtocolPackage = {
@@ -9,6 +10,7 @@ export const raft: ProtocolPackage = {
     'the-log': ['grantsVote', 'acceptsEntries', 'mergeLog', 'followerCommit', 'newMatchIndex'],
     'figure-8': ['leaderCommit'],
   },
+  lessonTopics,
   home: import.meta.url,
   protocols: ['raft'],
   load: () => import('./entries'),

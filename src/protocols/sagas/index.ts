@@ -1,9 +1,11 @@
 import type { ProtocolPackage } from '../package';
+import { lessonTopics } from './lesson-topics';
 
 /** Transactions across services that hold no lock between two steps: sagas, TCC and the outbox. */
 export const sagas: ProtocolPackage = {
   name: 'sagas',
   place: 5,
+  lessonTopics,
   home: import.meta.url,
   protocols: ['saga', 'tcc', 'outbox'],
   load: () => import('./entries'),

@@ -1,9 +1,11 @@
 import type { ProtocolPackage } from '../package';
+import { lessonTopics } from './lesson-topics';
 
 /** ZooKeeper as its clients see it: sessions, watches, znodes and recipes. It builds on the package `zookeeper`. */
 export const zookeeperService: ProtocolPackage = {
   name: 'zookeeper-service',
   place: 1.5,
+  lessonTopics,
   home: import.meta.url,
   catalogue: 'zookeeper',
   protocols: ['zookeeper-service'],

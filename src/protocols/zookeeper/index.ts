@@ -1,11 +1,13 @@
 import type { ProtocolPackage } from '../package';
 import { files } from './files';
+import { lessonTopics } from './lesson-topics';
 
 /** Apache ZooKeeper: leader election, discovery, synchronization and broadcast. */
 export const zookeeper: ProtocolPackage = {
   name: 'zookeeper',
   place: 1,
   rulesOfLessons: { 'electing-a-leader': ['voteBeats'], 'path-of-a-write': ['commitsProposal'] },
+  lessonTopics,
   home: import.meta.url,
   protocols: ['zookeeper'],
   load: () => import('./entries'),

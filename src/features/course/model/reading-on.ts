@@ -65,8 +65,8 @@ export function stepAfter(
 ): NextStep | null {
   const lesson = lessonOf({ kind: 'run', id: run }, lessons);
   if (lesson === undefined) return null;
-  const reading = readingOf(progress, lesson.id);
-  if (!reading?.isDone) return { kind: reading ? 'return' : 'lesson', lesson, stop: stopToRead(progress, lesson) };
+  const unread = stepInto(lesson, progress);
+  if (unread !== null) return unread;
   // A run that an earlier lesson lists too would lead back there.
   const runs = listedIn(lesson, 'run', allRuns(), lessons).filter(
     ({ id }) => lessonOf({ kind: 'run', id }, lessons) === lesson,
@@ -76,4 +76,10 @@ export function stepAfter(
   if (lesson.deeper.some(({ kind }) => kind === 'question')) return { kind: 'practise', lesson };
   const next = lessons[numberOf(lesson, lessons)];
   return next ? { kind: 'next', lesson: next, stop: stopToRead(progress, next) } : null;
+}
+
+/** Begins a lesson, or goes on with it. Null if it is done. */
+export function stepInto(lesson: ListedLesson, progress: Progress): NextStep | null {
+  const reading = readingOf(progress, lesson.id);
+  return reading?.isDone ? null : { kind: reading ? 'return' : 'lesson', lesson, stop: stopToRead(progress, lesson) };
 }
