@@ -5,6 +5,7 @@ import type { Dialect } from './dialect';
 import type { BeforeJoins, Joining } from './joining';
 import type { Protocol, ProtocolTypes } from './protocol';
 import type { PuzzleMaker } from './puzzle';
+import type { Sizing } from './sizing';
 import type { Story } from './story';
 import type { Trace } from './trace';
 import type { Znodes } from './znodes';
@@ -15,6 +16,8 @@ export interface ProtocolEntry<P extends ProtocolTypes = ProtocolTypes> {
   readonly portrait: Portrait<P>;
   readonly story: Story<P>;
   readonly dialect: Dialect<P>;
+  /** Without it, the page has no − and + for the size of the cluster. */
+  readonly sizing?: Sizing<P>;
   /** A scenario of that protocol runs with this entry if its front matter has the key. */
   readonly replaces?: { readonly protocol: string; readonly ifKey: string };
   /** The entry of that protocol. */

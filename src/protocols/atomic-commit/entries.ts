@@ -5,6 +5,7 @@ import { withOwnRules } from '../shared/own-rule';
 import { withCode } from '../shared/with-code';
 import { threePhaseDialect, twoPhaseDialect } from './explain/dialect/dialect';
 import { portrait } from './explain/portrait';
+import { sizing } from './explain/sizing';
 import { faults } from './explain/story/faults';
 import { ownRules } from './explain/story/own-rules';
 import { story } from './explain/story/story';
@@ -19,11 +20,13 @@ export const twoPhaseEntry: ProtocolEntry<AtomicCommit> = {
   ...teller,
   annotator,
   dialect: withCode(twoPhaseDialect, twoPhaseCommit),
+  sizing,
 };
 export const threePhaseEntry: ProtocolEntry<AtomicCommit> = {
   protocol: threePhaseCommit,
   ...teller,
   annotator,
   dialect: withCode(threePhaseDialect, threePhaseCommit),
+  sizing,
 };
 export const entries = [entryOf(twoPhaseEntry), entryOf(threePhaseEntry)];

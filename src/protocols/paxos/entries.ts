@@ -14,6 +14,7 @@ import { dialect as multiDialect } from './explain/multi/dialect';
 import { portrait as multiPortrait } from './explain/multi/portrait';
 import { story as multiStory } from './explain/multi/story';
 import { portrait } from './explain/portrait';
+import { basicSizing, commitSizing, fastSizing, multiSizing } from './explain/sizing';
 import { ownRules } from './explain/story/own-rules';
 import { story } from './explain/story/story';
 import { paxosCommit } from './model/commit/protocol';
@@ -30,6 +31,7 @@ export const paxosEntry: ProtocolEntry<Paxos> = {
   annotator: async () => (await import('./explain/annotators')).basicAnnotator,
   ...withOwnRules({ story: withFaults(story, dialect, basicFaults), portrait }, ownRules),
   dialect: withCode(dialect, paxos),
+  sizing: basicSizing,
   answers: async () => (await import('./explain/answers/basic')).answers,
 };
 export const multiPaxosEntry: ProtocolEntry<MultiPaxos> = {
@@ -38,6 +40,7 @@ export const multiPaxosEntry: ProtocolEntry<MultiPaxos> = {
   portrait: multiPortrait,
   story: withFaults(multiStory, multiDialect, multiFaults),
   dialect: multiDialect,
+  sizing: multiSizing,
   answers: async () => (await import('./explain/answers/multi')).answers,
 };
 export const fastPaxosEntry: ProtocolEntry<FastPaxos> = {
@@ -46,6 +49,7 @@ export const fastPaxosEntry: ProtocolEntry<FastPaxos> = {
   portrait: fastPortrait,
   story: withFaults(fastStory, fastDialect, fastFaults),
   dialect: fastDialect,
+  sizing: fastSizing,
 };
 export const paxosCommitEntry: ProtocolEntry<PaxosCommit> = {
   protocol: paxosCommit,
@@ -53,6 +57,7 @@ export const paxosCommitEntry: ProtocolEntry<PaxosCommit> = {
   portrait: commitPortrait,
   story: withFaults(commitStory, commitDialect, commitFaults),
   dialect: commitDialect,
+  sizing: commitSizing,
 };
 export const entries = [
   ...[entryOf(paxosEntry), entryOf(multiPaxosEntry), entryOf(fastPaxosEntry)],

@@ -6,6 +6,7 @@ import { dialect } from './explain/dialect/dialect';
 import { portrait } from './explain/portrait';
 import { drawElection } from './explain/puzzles/draw-election';
 import { drawLogs } from './explain/puzzles/draw-logs';
+import { sizing } from './explain/sizing';
 import { faults } from './explain/story/faults';
 import { ownRules } from './explain/story/own-rules';
 import { story } from './explain/story/story';
@@ -17,6 +18,7 @@ export const raftEntry: ProtocolEntry<Raft> = {
   protocol: raft,
   ...withOwnRules({ story: withFaults(withTermColours(story), dialect, faults), portrait }, ownRules),
   dialect: withCode(dialect, raft),
+  sizing,
   puzzles: { 'raft-election': drawElection, 'raft-logs': drawLogs },
   annotator: async () => (await import('./explain/annotator')).annotator,
   answers: async () => (await import('./explain/answers')).answers,

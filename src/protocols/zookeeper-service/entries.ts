@@ -4,6 +4,7 @@ import { zookeeperEntry } from '../zookeeper/entries';
 import { dialect } from './explain/dialect/dialect';
 import { beforeJoins } from './explain/joining/before-joins';
 import { portrait } from './explain/portrait';
+import { sizing } from './explain/sizing';
 import { faults } from './explain/story/faults';
 import { story } from './explain/story/story';
 import { service } from './model/protocol';
@@ -14,6 +15,7 @@ export const serviceEntry: ProtocolEntry<Service> = {
   portrait,
   story: withFaults(story, dialect, faults),
   dialect,
+  sizing,
   replaces: { protocol: 'zookeeper', ifKey: 'clients' },
   replaced: entryOf(zookeeperEntry),
   beforeJoins,

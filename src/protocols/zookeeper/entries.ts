@@ -4,6 +4,7 @@ import { withOwnRules } from '../shared/own-rule';
 import { withCode } from '../shared/with-code';
 import { dialect } from './explain/dialect/dialect';
 import { portrait } from './explain/portrait';
+import { sizing } from './explain/sizing';
 import { faults } from './explain/story/faults';
 import { ownRules } from './explain/story/own-rules';
 import { story } from './explain/story/story';
@@ -14,6 +15,7 @@ export const zookeeperEntry: ProtocolEntry<ZooKeeper> = {
   protocol: zookeeper,
   ...withOwnRules({ story: withFaults(story, dialect, faults), portrait }, ownRules),
   dialect: withCode(dialect, zookeeper),
+  sizing,
   clients: 'zookeeper-service',
   znodes: async () => (await import('./explain/znodes')).znodes,
   annotator: async () => (await import('./explain/annotator')).annotator,

@@ -1,5 +1,6 @@
 import { foundId } from '../../../engine/findings/found-id';
 import type { Registry, ScenarioSource } from '../../../engine/runs/registry';
+import { resizedId } from '../../../engine/runs/resized-cluster';
 import { isSameRun } from '../../../engine/runs/same-run';
 import { ownId } from '../../../engine/runs/start/own-id';
 import { isChanged } from '../branches/branches';
@@ -15,7 +16,7 @@ export const hasQuickPace = ({ isLive, isTalk, isWorkbench, scenario }: PlayerSt
 
 /** The runs of the tabs and the user's own clusters are there to play with. Any other scenario has something to explain. */
 export const needsExplaining = ({ id }: ScenarioSource, { tabRuns = [] }: Registry): boolean =>
-  id !== ownId && !tabRuns.includes(id);
+  id !== ownId && id !== resizedId && !tabRuns.includes(id);
 
 /** In a run without a script, only Undo knows whether an act is the user's. */
 function hasActed(state: PlayerState): boolean {

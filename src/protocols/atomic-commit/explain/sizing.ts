@@ -1,0 +1,11 @@
+import type { Sizing } from '../../../engine/kernel/sizing';
+import { pickFields } from '../../shared/pick-fields';
+import type { AtomicCommit } from '../model/state';
+
+export const sizing: Sizing<AtomicCommit> = {
+  sizeOf: ({ config }) => ({ of: 'participants', count: config.participants.length }),
+  resized: ({ config }) => ({
+    fields: { config: pickFields(config, ['variant', 'cooperation']) },
+    request: 'C transfer 10 from P1',
+  }),
+};

@@ -1,0 +1,39 @@
+import type { Resized, Sizing } from '../../../engine/kernel/sizing';
+import { pickFields } from '../../shared/pick-fields';
+import type { PaxosCommit } from '../model/commit/state';
+import type { FastPaxos } from '../model/fast/state';
+import type { MultiPaxos } from '../model/multi/state';
+import type { Paxos } from '../model/state';
+
+export const basicSizing: Sizing<Paxos> = sizingOf(['told', 'ahead', 'main']);
+export const fastSizing: Sizing<FastPaxos> = sizingOf(['fast', 'recovery']);
+export const multiSizing: Sizing<MultiPaxos> = sizingOf(['prepares'], 'leader');
+
+export const commitSizing: Sizing<PaxosCommit> = {
+  sizeOf: ({ config }) => ({ of: 'acceptors', count: config.acceptors.length }),
+  resized: (written) => ({ fields: keptFields(written, ['voteTo', 'direct']), request: 'P1 transfer 10' }),
+};
+
+function sizingOf<P extends Paxos | FastPaxos | MultiPaxos>(settings: readonly string[], proposer?: string): Sizing<P> {
+  return {
+    sizeOf: ({ config, processes }) => ({
+      of: processes.some(({ kind }) => kind === 'server') ? 'servers' : 'acceptors',
+      count: config.acceptors.length,
+    }),
+    resized: (written) => ({
+      fields: keptFields(written, settings),
+      request: `${proposer ?? ('servers' in written ? 'S1' : 'P1')} propose x`,
+    }),
+  };
+}
+
+/** Quorums that are given in numbers fit only one size, and `small` ones are unsafe. */
+const keptFields = (
+  { quorums, config, ...roles }: Readonly<Record<string, unknown>>,
+  settings: readonly string[],
+): Resized['fields'] => ({
+  ...pickFields(roles, ['proposers', 'learners', 'participants']),
+  ...(typeof quorums === 'string' && quorums !== 'small' && { quorums }),
+  // A smaller cluster can lack the server that was the main proposer.
+  config: pickFields(config, 'servers' in roles ? settings.filter((key) => key !== 'main') : settings),
+});
