@@ -2,6 +2,7 @@ import type { Workshop } from '../state/page/compare/second-run';
 import type { PageStore } from '../state/page/contract';
 import { currentState } from '../state/page/current-run';
 import { openTab, playAlone } from '../state/page/open-tab';
+import { resize } from '../state/page/resize';
 import type { RunChoice, RunLibrary } from '../ui/header/run-library';
 import { browserClock } from '../ui/hooks/browser-clock';
 import { missingNotice } from '../ui/hooks/failed-downloads';
@@ -30,6 +31,7 @@ export const runLibrary: RunLibrary = {
 
 /** Downloads what a choice needs, and returns the function that opens it. */
 async function load(page: PageStore, choice: RunChoice): Promise<() => void> {
+  if (choice.kind === 'size') return () => resize(page, choice.count);
   if (choice.kind === 'tab') {
     // The user can only have left a run of its other protocols if those have loaded.
     const registry = await loadProtocols(page, choice.tab.protocols.slice(0, 1));

@@ -1,5 +1,6 @@
 import { type JSX, type ReactNode, useId } from 'react';
 import { useWords } from '../../engine/i18n/use-words';
+import { useHasUndo } from '../caption/undo-button';
 import type { Box, ViewProps } from '../layout/box';
 import { useLayout } from '../layout/use-layout';
 import { BandNotice } from './band-notice';
@@ -24,11 +25,13 @@ export function Band({ buttons, notice, hasTabs = true, isEditable, time }: Band
   const id = useId();
   const { kind, width, parts, boxes } = useLayout();
   const view = parts.view?.name ?? null;
+  const isTight = kind === 'phone' && parts.controls === 'buttons';
+  const hasUndo = useHasUndo();
   return (
     <div className={`band is-${kind}`} data-testid="band">
-      <div className="band-bar">
+      <div className={isTight ? 'band-bar is-tight' : 'band-bar'} data-undo={hasUndo || undefined}>
         {buttons}
-        <ChapterSlider most={width < 1000 ? 3 : 4} />
+        <ChapterSlider most={isTight ? 1 : width < 1000 ? 3 : 4} />
         {hasTabs && <ViewTabs view={view} paneId={id} canClose={kind === 'phone'} />}
       </div>
       <BandNotice>{notice}</BandNotice>

@@ -37,7 +37,7 @@ export function Speed(): JSX.Element {
       label={t('story.speed')}
       data-testid="speed"
       // A browser would make it as wide as its longest choice.
-      style={{ width: `${textWidth(say(isExplained ? value : 0.25), 1, true) + padding}em` }}
+      style={{ width: `${textWidth(say(isExplained || isNarrow ? value : 0.25), 1, true) + padding}em` }}
       value={value}
       values={hasPaces ? [...new Set<Choice>([...speeds, 'explain', value])] : speeds}
       say={say}

@@ -6,7 +6,7 @@ import { NoticeLine, useIsNoticed } from '../caption/notice-line';
 import { useMeasures } from '../layout/measures';
 import { Logo } from './logo';
 import { Sections } from './sections';
-import { type HeaderTool, ToolButtons, ToolMenu, usePreferenceTools } from './tools';
+import { type HeaderTool, type MenuParts, ToolButtons, ToolMenu, usePreferenceTools } from './tools';
 import './header.css';
 
 interface HeaderProps {
@@ -18,6 +18,7 @@ interface HeaderProps {
   readonly link?: ReactNode;
   /** It replaces the logo on a phone. */
   readonly phoneTitle?: ReactNode;
+  readonly phoneMenu?: MenuParts;
   /** The screen has a place of its own for notices. */
   readonly hidesNotices?: boolean;
   /** It lies in the room that the layout of a run leaves free. Otherwise its first row sticks to a page that scrolls. */
@@ -25,7 +26,8 @@ interface HeaderProps {
 }
 
 /** The header of every screen: the five sections, the search, the language and the theme. */
-export function Header({ children, tools = [], link, phoneTitle, hidesNotices, isAboveRun }: HeaderProps): JSX.Element {
+export function Header(props: HeaderProps): JSX.Element {
+  const { children, tools = [], link, phoneTitle, phoneMenu, hidesNotices, isAboveRun } = props;
   const t = useWords();
   const openDialog = useOpenDialog();
   const section = usePage(({ where }) => factsOf(where.route).section);
@@ -50,7 +52,7 @@ export function Header({ children, tools = [], link, phoneTitle, hidesNotices, i
           {t('story.find')}
           <span aria-hidden="true" />
         </button>
-        {isPhone ? <ToolMenu tools={[...tools, ...preferences]} /> : <ToolButtons tools={preferences} />}
+        {isPhone ? <ToolMenu tools={[...tools, ...preferences]} {...phoneMenu} /> : <ToolButtons tools={preferences} />}
       </div>
       {children && (
         <div className="header-section">

@@ -1,5 +1,4 @@
 import type { JSX } from 'react';
-import { createStore } from 'zustand/vanilla';
 import { useWords } from '../../engine/i18n/use-words';
 import { startOver } from '../../state/page/start-over';
 import { presenting } from '../../state/page/talk/presenting';
@@ -10,16 +9,16 @@ import { usePresentChapter } from '../caption/chapters';
 import { ProtocolName, useProtocolName, useRunHeading } from '../caption/protocol-name';
 import { useWayBack } from '../hooks/use-way-back';
 import { useStoryMeasures, useToldRun } from '../layout/use-story';
+import { useAddOns } from '../views/add-ons';
 import { Header } from './header';
 import { ProtocolTabs } from './protocol-tabs';
 import { useOpenTab } from './run-library';
+import { RunLinks } from './run-links';
 import { RunMenu } from './run-menu';
+import { SizeButtons } from './size-buttons';
 import { type HeaderTool, ToolButtons } from './tools';
 import { useIsNarrow } from './use-is-narrow';
-
-/** The element in which a feature can offer something about the run. Null on a phone. */
-export const runLinksSlot = createStore<HTMLElement | null>()(() => null);
-const setSlot = (element: HTMLElement | null): void => runLinksSlot.setState(element, true);
+import { usePhoneTools } from './use-phone-tools';
 
 /** The header of Play. A projector has none, and a screen that covers the run has its own. */
 export function RunHeader(): JSX.Element | null {
@@ -40,11 +39,10 @@ function WideHeader(): JSX.Element {
   const isAsking = useAsked() !== null && !isPair && !isWorkbench;
   // The links to the checker stand in the row that has room.
   const isNarrow = useIsNarrow();
-  const slot = <div className="header-links" ref={setSlot} />;
   const links = (
     <>
       {back}
-      {!isNarrow && slot}
+      {!isNarrow && <RunLinks />}
     </>
   );
   return (
@@ -52,8 +50,9 @@ function WideHeader(): JSX.Element {
       <div className="header-run" hidden={isAsking}>
         <ProtocolTabs className="tabs protocol-tabs" />
         {isPair ? <RunMenu title={t('story.runs.choose')}>{t('story.runs.choose')}</RunMenu> : <Title />}
+        {isNarrow && <RunLinks />}
+        <SizeButtons />
         <ToolButtons tools={[restart, edit]} />
-        {isNarrow && slot}
       </div>
     </Header>
   );
@@ -88,8 +87,17 @@ function PhoneHeader(): JSX.Element {
     </RunMenu>
   );
   const chapter = useToldRun().chapters[usePresentChapter()]?.title;
+  const [restart, edit, ...others] = useRunTools();
+  const own = usePhoneTools();
+  const isSingle = usePage(({ where, isWorkbench }) => where.pair === null || isWorkbench);
+  const Tools = useAddOns()?.Tools;
   return (
-    <Header tools={useRunTools()} phoneTitle={menu} isAboveRun>
+    <Header
+      tools={[restart, edit, ...(isSingle ? own : []), ...others]}
+      phoneMenu={{ setting: <SizeButtons />, buttons: isSingle && Tools && <Tools /> }}
+      phoneTitle={menu}
+      isAboveRun
+    >
       {back ?? <span className="header-title">{title === name ? '' : title}</span>}
       {chapter && <span className="header-chapter">{t(chapter)}</span>}
     </Header>

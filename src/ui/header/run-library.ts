@@ -17,6 +17,7 @@ export interface OfferedRun {
 
 export type RunChoice =
   | { readonly kind: 'tab'; readonly tab: ProtocolTab }
+  | { readonly kind: 'size'; readonly count: number }
   | { readonly kind: 'variant' | 'question'; readonly id: string };
 
 /** What the header can open. Only the app knows the packages. */

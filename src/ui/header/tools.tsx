@@ -1,4 +1,4 @@
-import { type ComponentProps, type JSX, useState } from 'react';
+import { type ComponentProps, type JSX, type ReactNode, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { type LanguageTag, otherThan } from '../../engine/i18n/languages';
 import { useWords } from '../../engine/i18n/use-words';
@@ -42,7 +42,14 @@ export const ToolButtons = ({ tools }: ToolsProps): JSX.Element => (
   </div>
 );
 
-export function ToolMenu({ tools }: ToolsProps): JSX.Element {
+export interface MenuParts {
+  /** It stands before the tools, and the menu stays open while it is used. */
+  readonly setting?: ReactNode;
+  /** More buttons. Each closes the menu. */
+  readonly buttons?: ReactNode;
+}
+
+export function ToolMenu({ tools, setting, buttons }: ToolsProps & MenuParts): JSX.Element {
   const t = useWords();
   const [anchor, setAnchor] = useState<HTMLElement | null>(null);
   const choose = (tool: HeaderTool): void => {
@@ -64,6 +71,11 @@ export function ToolMenu({ tools }: ToolsProps): JSX.Element {
       {anchor !== null && (
         <Menu name={t('story.menu')} anchor={anchor} close={() => setAnchor(null)}>
           <section className="header-menu">
+            {setting}
+            {/* biome-ignore lint/a11y: the clicks of the buttons arrive here, also those by key */}
+            <div onClickCapture={() => anchor.focus()} onClick={() => setAnchor(null)}>
+              {buttons}
+            </div>
             {tools.map((tool) => (
               <button
                 key={tool.id}

@@ -101,7 +101,7 @@ const phone: Design = {
   stageZoom: 1,
   heights: { caption: 0, claim: 40, reason: 48, verbs: 0, quorum: 120, view: 145 },
   messages: { least: 54, usual: 90, most: 160 },
-  controls: { buttons: 141, slider: 88, menu: 26 },
+  controls: { buttons: 88, slider: 88, menu: 26 },
   shortcuts: { width: Number.POSITIVE_INFINITY, height: 44, isOwnRow: true },
   padding: 4,
   captionRise: 0,

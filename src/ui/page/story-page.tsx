@@ -12,7 +12,6 @@ import { pageBox } from '../layout/layout-of';
 import { useMeasures } from '../layout/measures';
 import { useLayoutOf } from '../layout/use-layout';
 import { MeasuresContext } from '../layout/use-story';
-import { useAddOns } from '../views/add-ons';
 import { BranchChip } from '../views/time/branch-chip';
 import { PlayButtons } from '../views/time/time-buttons';
 import { RunFrame } from './run-frame';
@@ -28,7 +27,6 @@ export function StoryPage({ answer, children }: PropsWithChildren<StoryTalkProps
     parts: { ...useRunParts(kind), shortcuts: true, controls: 'buttons' },
   });
   useLife('live', isPresenting);
-  const Tools = useAddOns()?.Tools;
   const buttons =
     kind === 'projector' ? (
       <EditStart />
@@ -36,8 +34,8 @@ export function StoryPage({ answer, children }: PropsWithChildren<StoryTalkProps
       <>
         <PlayButtons />
         <Speed />
-        <HandSwitch />
-        <BranchChip />
+        {kind !== 'phone' && <HandSwitch />}
+        {kind !== 'phone' && <BranchChip />}
       </>
     );
   return (
@@ -46,7 +44,6 @@ export function StoryPage({ answer, children }: PropsWithChildren<StoryTalkProps
         <RunHeader />
         <main>
           <RunFrame layout={layout} shortcuts={<ActButtons />} talk={{ answer }} band={{ buttons, isEditable: true }}>
-            {Tools && kind === 'phone' && <Tools />}
             {children}
           </RunFrame>
         </main>

@@ -6,7 +6,7 @@ import type { TimeLayout } from './time/time-layout';
 
 /** What a package adds to the screen of a run. It loads with the run, so it must not import the dialogs. */
 export interface AddOns {
-  /** Buttons that open its dialogs. They stand above the console, and on a phone below the tabs. */
+  /** Buttons that open its dialogs. They stand above the console, and on a phone in the menu. */
   readonly Tools: ComponentType;
   /** What it draws on the lanes of the time line. */
   readonly Lanes: ComponentType<LanesProps>;

@@ -1,6 +1,4 @@
-import { type JSX, useEffect } from 'react';
-import { createPortal } from 'react-dom';
-import { useStore } from 'zustand';
+import { useEffect } from 'react';
 import { canBeDecided } from '../../../engine/findings/can-be-decided';
 import { foundId } from '../../../engine/findings/found-id';
 import { glance, patience, type StartJob } from '../../../engine/findings/job';
@@ -13,12 +11,11 @@ import { usePage, usePageStore, usePair } from '../../../state/page/use-page';
 import { decisionAsOrigin } from '../../../state/page/way-back';
 import { hasEnded } from '../../../state/player/playback/transport';
 import { usePlayer } from '../../../state/player/use-player';
-import { Button } from '../../../ui/controls';
-import { runLinksSlot } from '../../../ui/header/run-header';
+import { runLinks } from '../../../ui/header/run-links';
+import type { HeaderTool } from '../../../ui/header/tools';
 import { useMeasures } from '../../../ui/layout/measures';
 import { useClicker } from './use-clicker';
 import { useDeciding, useDecision } from './use-decision';
-import './run-line.css';
 
 /** The page asks by itself only in small clusters without a leader. The others have too many runs. */
 const mostProcesses = 6;
@@ -29,12 +26,11 @@ interface RunLineProps {
   readonly isPresenting: boolean;
 }
 
-/** The buttons that lead to the checker. */
-export function RunLine({ start, isPresenting }: RunLineProps): JSX.Element | null {
+/** Gives the header the links that lead to the checker. */
+export function RunLine({ start, isPresenting }: RunLineProps): null {
   const t = useWords();
   const page = usePageStore();
   const { kind } = useMeasures(false);
-  const slot = useStore(runLinksSlot);
   const isAlone = usePair((pair) => pair === null);
   const isInFront = usePage(({ where, isWorkbench }) => isRunInFront(where) && !isWorkbench);
   const isShown = isInFront && isAlone && !isPresenting;
@@ -60,39 +56,25 @@ export function RunLine({ start, isPresenting }: RunLineProps): JSX.Element | nu
   useDeciding(start, isAsking ? trace : null, isLinked ? patience : glance, idleMs);
   const isPast = usePlayer(({ step }) => decided?.type === 'decided' && step >= decided.step);
   const [rule] = trace.setup.rulesOff;
+  // In a menu, the link distracts nobody while the run plays.
+  const isTime = usePlayer((state) => kind === 'phone' || (!state.isPlaying && hasEnded(state)));
   // The checker has no model of a protocol that extends another. An answer must not replace a button under the finger.
-  const isOffered =
-    usePlayer((state) => firstCluster(state).entry.replaces === undefined && !state.isPlaying && hasEnded(state)) &&
-    !isAsking;
-  if (!isShown || (rule === undefined && !isPast && !isOffered)) return null;
-  const buttons = (
-    <>
-      {isPast && decided?.type === 'decided' && (
-        <Button
-          kind="quiet"
-          data-testid="decided-line"
-          onClick={() => page.getState().navigate(checkRoute(checkDialogs.decided))}
-        >
-          {t('check.show.decided')} <span aria-hidden="true">›</span>
-        </Button>
-      )}
-      {rule === undefined && !isPast && (
-        <Button kind="quiet" onClick={() => page.getState().navigate(checkRoute(checkDialogs.cluster))}>
-          {t('check.show.cluster')} <span aria-hidden="true">›</span>
-        </Button>
-      )}
-      {rule !== undefined && (
-        <Button kind="quiet" data-testid="what-breaks" onClick={() => openCheck(page, cluster.setup, rule)}>
-          <span className="run-line-note">{t('check.rulesOff', { count: trace.setup.rulesOff.length })}</span>{' '}
-          {t('check.show.rule')} <span aria-hidden="true">›</span>
-        </Button>
-      )}
-    </>
-  );
-  if (kind !== 'phone') return slot && createPortal(buttons, slot);
-  return (
-    <aside className="story run-line" data-kind={kind} aria-label={t('story.checker')}>
-      {buttons}
-    </aside>
-  );
+  const isOffered = cluster.entry.replaces === undefined && isTime && !isAsking && !isPast;
+  const count = trace.setup.rulesOff.length;
+  useEffect(() => {
+    if (!isShown) return;
+    const linkTo = (dialog: 'decided' | 'cluster'): HeaderTool => ({
+      id: `${dialog}-line`,
+      label: t(`check.show.${dialog}`),
+      act: () => page.getState().navigate(checkRoute(checkDialogs[dialog])),
+    });
+    const links = isPast ? [linkTo('decided')] : [];
+    if (rule !== undefined) {
+      const label = `${t('check.rulesOff', { count })} ${t('check.show.rule')}`;
+      links.push({ id: 'what-breaks', label, act: () => openCheck(page, cluster.setup, rule) });
+    } else if (isOffered) links.push(linkTo('cluster'));
+    runLinks.setState(links, true);
+    return () => runLinks.setState([], true);
+  }, [page, t, isShown, isPast, isOffered, cluster, rule, count]);
+  return null;
 }

@@ -17,7 +17,6 @@ export function BranchChip(): JSX.Element | null {
       className="time-branches"
       aria-keyshortcuts="b"
       aria-label={label}
-      data-count={count}
       data-testid="story-branches"
       onClick={() => open('branches')}
     >

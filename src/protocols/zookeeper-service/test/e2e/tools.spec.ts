@@ -88,6 +88,7 @@ test('the panels, the history and zoo.cfg are accessible, and a wrong zoo.cfg is
     expect(await violationsIn(page, { part: '[data-testid=inspector]' }), tab).toEqual([]);
   }
   await page.setViewportSize({ width: 390, height: 844 });
+  await page.getByTestId('open-menu').click();
   await expect(page.getByTestId('tool-consistency')).toHaveText('Consistency1');
   await page.getByTestId('tool-consistency').click();
   const history = page.getByTestId('dialog-consistency');
