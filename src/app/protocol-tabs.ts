@@ -9,3 +9,5 @@ export const protocolTabs: readonly ProtocolTab[] = packages
   .flatMap(({ tabs = [] }) => tabs)
   .map((tab) => ({ ...tab, protocols: [...tab.protocols, ...tab.protocols.flatMap(replacementsOf)] }))
   .toSorted((a, b) => a.place - b.place);
+
+export const tabRuns: readonly string[] = protocolTabs.flatMap(({ healthyRun, variants }) => [healthyRun, ...variants]);

@@ -12,7 +12,7 @@ import { inCourse } from '../state/player/start/in-course';
 import type { TerminalLoader } from '../ui/panels/terminal';
 import type { AddOns } from '../ui/views/add-ons';
 import { algorithmLoaders } from '../ui/views/algorithm/algorithms';
-import { protocolTabs } from './protocol-tabs';
+import { tabRuns } from './protocol-tabs';
 
 /** The parts of each package that have loaded. */
 const loaded = new Map<ProtocolPackage, Registry & { readonly addOns?: AddOns | undefined }>();
@@ -25,7 +25,7 @@ export function loadedRegistry(): Registry {
   return {
     entries: registries.flatMap(({ entries }) => entries),
     scenarios: registries.flatMap(({ scenarios }) => scenarios),
-    tabRuns: protocolTabs.flatMap(({ healthyRun, variants }) => [healthyRun, ...variants]),
+    tabRuns,
     load: async (protocol, language) => {
       await loadPackages(language, [protocol]);
       await loadTexts(language);

@@ -10,6 +10,7 @@ import { mostUnattendedSteps } from '../../../state/player/live/life';
 import { liveCluster } from '../../../state/player/live/live-fixture';
 import { isMoving } from '../../../state/player/playback/is-moving';
 import { atViewPosition } from '../../../state/player/position';
+import { tooBrief, watchHeadlines } from '../../../state/player/story/headlines-fixture';
 import { currentScene, secondsToRead } from '../../../state/player/story/told-run';
 import { entries } from '../entries';
 
@@ -98,8 +99,18 @@ function untoldAfter(text: string, lines: readonly string[]) {
   return cluster;
 }
 
-it('each sentence on the copy stays long enough to read it', async () => {
+it('each key sentence on the copy stays long enough, and keeps its form from stretch to stretch', async () => {
+  for (const line of ['crash leader', 'crash S3 S4 S5']) {
+    const headlines = await watchHeadlines(untoldAfter(five, [line]));
+    expect(headlines.length).toBeGreaterThan(2);
+    expect(tooBrief(headlines)).toEqual([]);
+    expect(headlines.slice(2, -1).filter(({ text }, i) => text === headlines[i + 1].text)).toEqual([]);
+  }
+});
+
+it('each sentence on the copy stays long enough to read it, if every step is explained', async () => {
   const { get, watch } = untoldAfter(five, ['crash leader']);
+  get().setExplaining(true);
   for (let i = 0; i < 4; i++) {
     const scene = currentScene(atViewPosition(get()));
     const seconds = await watch(30, (state) => currentScene(state).step !== scene.step);

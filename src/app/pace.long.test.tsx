@@ -1,0 +1,142 @@
+import { readFileSync } from 'node:fs';
+import { beforeAll, describe, expect, it, vi } from 'vitest';
+import { entries } from '../cli/entries';
+import { shippedScenarios } from '../cli/shipped';
+import { foundId } from '../engine/findings/found-id';
+import { ownId } from '../engine/runs/start/own-id';
+import { reopen } from '../engine/sharing/reopen';
+import { savedRunOf } from '../engine/sharing/save-run';
+import { createPage } from '../state/page/create-page';
+import { openLink } from '../state/page/open-link';
+import { playAlone } from '../state/page/open-tab';
+import { returnToRun } from '../state/page/return-to-run';
+import { startOver } from '../state/page/start-over';
+import { nextQuestion } from '../state/page/what-next';
+import { liveCluster } from '../state/player/live/live-fixture';
+import { sourceOf } from '../state/player/source-fixture';
+import { tooBrief, watchHeadlines } from '../state/player/story/headlines-fixture';
+import { playsQuickly } from '../state/player/story/pace';
+import { headlineScene } from '../state/player/story/played-run';
+import { currentScene } from '../state/player/story/told-run';
+import { Speed } from '../ui/band/speed';
+import { ask, askedClaim, openQuestion, stopAsking } from '../ui/caption/asking';
+import { markupIn } from '../ui/page/page-fixture';
+import { tabRuns } from './protocol-tabs';
+
+const scenarios = shippedScenarios()
+  .filter(({ id }) => [...tabRuns, 'fle-3'].includes(id))
+  .map(({ id, path }) => sourceOf(id, readFileSync(path, 'utf8')));
+const registry = { entries, scenarios, tabRuns };
+const three = '---\nservers: 3\n---\nrun settled\n';
+
+beforeAll(() => {
+  vi.stubGlobal('window', { matchMedia: () => ({ matches: false }) });
+  return () => vi.unstubAllGlobals();
+});
+
+function visit(id = 'main-job', stored = new Map(), options = {}) {
+  const cluster = liveCluster(three, undefined, options);
+  const page = createPage(cluster.player, { read: (key) => stored.get(key) ?? null, write: stored.set.bind(stored) });
+  const workshop = { registry, clock: cluster.clock };
+  cluster.get().know(registry);
+  playAlone(page, id, workshop);
+  const choose = (id) => openLink(page, { kind: 'run', id }, workshop);
+  return { ...cluster, page, choose, isQuick: () => playsQuickly(cluster.get()) };
+}
+
+describe('the run of a tab', () => {
+  it.each(tabRuns)('is quick, also after Start over, and leaves time to read: %s', async (id) => {
+    const cluster = visit(id);
+    for (const language of ['en', 'zh-CN']) {
+      cluster.page.getState().setLanguage(language);
+      expect(cluster.isQuick()).toBe(true);
+      expect(tooBrief(await watchHeadlines(cluster))).toEqual([]);
+      startOver(cluster.page);
+    }
+  });
+
+  it('begins with the sentence of the first picture, which is paused', () => {
+    const { get } = visit();
+    expect([get().isPlaying, headlineScene(get()).claim]).toEqual([true, currentScene(get()).claim]);
+  });
+
+  it('suggests and answers a question about its headline', async () => {
+    const { get, player, watch } = visit();
+    get().toEnd();
+    get().command('crash leader');
+    await watch(30, (state) => headlineScene(state).claim.next !== currentScene(state).claim.next);
+    const { claim } = headlineScene(get());
+    expect(nextQuestion(get())).toBe(claim.next);
+    ask(player, openQuestion);
+    expect(headlineScene(get()).claim.next).not.toBe(claim.next);
+    expect(askedClaim()).toBe(claim);
+    stopAsking();
+  });
+});
+
+describe('a chosen run', () => {
+  it.each(['fle-3', 'main-job'])('is explained while it has no act of the user: %s', (id) => {
+    const { get, page, choose, isQuick, clock } = visit();
+    const { where } = page.getState();
+    const moves = [
+      [() => choose(id), false],
+      [() => get().command('partition S1'), true],
+      [() => get().undo(), false],
+      [() => get().redo(), true],
+      [() => startOver(page), false],
+      [() => returnToRun(page, where, clock), true],
+      [() => choose(id), false],
+      [() => get().setExplaining(false), true],
+      [() => choose(id), false],
+    ];
+    for (const [move, isWanted] of moves) {
+      move();
+      expect(isQuick(), String(move)).toBe(isWanted);
+    }
+  });
+
+  it.each([
+    ['main-job', '', true],
+    ['fle-3', '', false],
+    ['fle-3', 'crash leader', true],
+  ])('has its pace in a link: %s %s', (id, command, isWanted) => {
+    const [sender, receiver] = [visit(id), visit()];
+    sender.get().toEnd();
+    sender.get().command(command);
+    const { run, view } = reopen(savedRunOf(sender.get(), registry), registry);
+    receiver.get().show(run, view);
+    expect(receiver.isQuick()).toBe(isWanted);
+  });
+});
+
+it('an own cluster is quick, but no counterexample, talk or lesson is', () => {
+  const { get, isQuick } = visit();
+  get().open(sourceOf(ownId, three));
+  expect(isQuick()).toBe(true);
+  get().open(sourceOf(foundId, three));
+  get().toEnd();
+  expect([get().command('crash leader'), isQuick()]).toEqual([true, false]);
+  for (const options of [{ isTalk: true }, { isLive: false }])
+    expect(visit('main-job', new Map(), options).isQuick()).toBe(false);
+});
+
+it('the next visit remembers "Explain every step"', () => {
+  const stored = new Map();
+  visit('main-job', stored).get().setExplaining(true);
+  const { get, isQuick } = visit('main-job', stored);
+  expect([get().command('crash leader'), isQuick()]).toEqual([true, false]);
+  get().setExplaining(false);
+  expect(visit('main-job', stored).isQuick()).toBe(true);
+});
+
+it('the control of the speed shows the pace that holds', () => {
+  const { get, page, choose, leave } = visit();
+  const shown = () => /selected="">(.*?)</.exec(markupIn(page, <Speed />))[1];
+  expect(shown()).toBe('1×');
+  choose('fle-3');
+  expect(shown()).toBe('Explain every step');
+  get().setSpeed(2);
+  expect(shown()).toBe('Explain 2×');
+  leave();
+  expect(markupIn(page, <Speed />)).not.toContain('Explain');
+});
