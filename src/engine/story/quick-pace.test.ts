@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { vectorOf } from '../kernel/vector';
 import { keyScenes } from './key-scenes';
 import { quickPace } from './quick-pace';
-import { secondAt } from './reading';
+import { lengthOf, secondAt } from './reading';
 
 /** One message flies from 0 to `arrival`, and the second sentence begins at `next`. A usual latency is 1000. */
 function secondsOf({ arrival, next, toRead }) {
@@ -23,3 +23,9 @@ it.each([
   ['a message slows down only if the sky is never empty', { arrival: 1000, next: 1000, toRead: 3 }, [3, 3]],
   ['a message that is held up does not set the clock', { arrival: 1e6, next: 1e6, toRead: 1 }, [2.2, 2.2]],
 ])('%s', (_, run, expected) => expect(secondsOf(run)).toEqual(expected));
+
+it('gives the last sentence a length, even if the run ends right after it', () => {
+  const keys = keyScenes([{ at: 0, step: 0, claim: { kind: 'any', says: {} } }], {});
+  const telling = { flights: vectorOf([]), beats: vectorOf([0]), pulses: vectorOf([]) };
+  expect(lengthOf(quickPace({ telling, keys, end: 1, usual: 1000 }, () => 5))).toBeCloseTo(0.9);
+});

@@ -9,6 +9,8 @@ import type { Telling } from './telling';
 /** The seconds of a message with a usual latency. */
 export const flightSeconds = 0.9;
 export const shortestSentence = 2.2;
+/** A last sentence that stays needs no time to read, but its chapter needs a length on the slider and the time line. */
+const shortestEnd = 0.9;
 /** The most seconds for a short gap between messages, such as a disk write. */
 const gapSeconds = 0.4;
 /** A wait without heartbeats gets this share of the time that it has when every step is explained. */
@@ -17,6 +19,8 @@ const waitShare = 0.5;
 export interface QuickRun {
   readonly telling: Telling;
   readonly keys: readonly KeyScene[];
+  /** Where the page opens the run. The sentence that shows there gets its time from then on. */
+  readonly start?: number;
   readonly end: Instant;
   /** A normal latency. */
   readonly usual: number;
@@ -29,17 +33,20 @@ export interface TimedLeg extends Leg {
 }
 
 /** The clock that the messages set. Each key sentence still gets its time to read. */
-export function quickPace({ telling, keys, end, usual }: QuickRun, timeOf: ReadingTime): PacedReading {
+export function quickPace({ telling, keys, start = 0, end, usual }: QuickRun, timeOf: ReadingTime): PacedReading {
   const rounds = roundsOf(slice(telling.pulses), usual);
   const busy = busyTimes(telling, usual);
   const gaps = keys.map((key, i) => gapsIn({ from: key.at, to: keys[i + 1]?.at ?? end }, telling));
   const legs = keys.flatMap((key, i) => {
     const own = legsOfScene(gaps[i] ?? [], rounds, usual).flat();
     const stays = i === keys.length - 1 && restingScene(key).claim.says === key.claim.says;
-    return lengthened(
-      own.filter(({ from, to }) => to > from).map((leg) => timed(leg, busy, usual)),
-      stays ? 0 : Math.max(shortestSentence, timeOf(key)),
+    const all = own.filter(({ from, to }) => to > from).map((leg) => timed(leg, busy, usual));
+    const skipped = Math.max(
+      0,
+      all.findIndex(({ from }) => from >= start),
     );
+    const least = stays ? shortestEnd : Math.max(shortestSentence, timeOf(key));
+    return [...all.slice(0, skipped), ...lengthened(all.slice(skipped), least)];
   });
   const seconds = [0];
   for (const leg of legs) seconds.push((seconds.at(-1) ?? 0) + leg.seconds);

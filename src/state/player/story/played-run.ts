@@ -11,6 +11,7 @@ import { quickPace } from '../../../engine/story/quick-pace';
 import { usualLatency } from '../../../engine/story/reading';
 import type { Scene } from '../../../engine/story/telling';
 import type { PlayerState } from '../contract';
+import { lastBootOf, startOfStory } from '../playback/beginning';
 import { playsQuickly } from './pace';
 import { toldTrace } from './partly-told';
 import { isTold } from './story-end';
@@ -61,11 +62,12 @@ export function quickRun(state: PlayerState): RunWithKeys {
   const told = toldRun(state);
   const known = quickRuns.get(told);
   if (known !== undefined) return known;
-  const { telling } = told;
+  const { telling, opening } = told;
   const trace = toldTrace(state);
   const words = createTranslator(state.language);
   const keys = keyScenes(slice(telling.scenes), keySentencesOf(state.entry.story, trace.setup));
-  const reading = quickPace({ telling, keys, end: endOf(trace), usual: usualLatency(trace) }, (scene) =>
+  const start = opening !== null && opening.step < state.scriptEnd ? startOfStory(state) : lastBootOf(state);
+  const reading = quickPace({ telling, keys, start, end: endOf(trace), usual: usualLatency(trace) }, (scene) =>
     secondsToRead(scene, words),
   );
   const run = { ...told, keys, reading };
