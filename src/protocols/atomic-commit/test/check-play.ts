@@ -2,18 +2,22 @@ import { createTranslator } from '../../../engine/i18n/translator';
 import { actorOf, arrivalIn, rewind, worldAt } from '../../../engine/kernel/run';
 import { at, last, toArray } from '../../../engine/kernel/vector';
 import { isRunning, nameIn } from '../../../engine/kernel/world';
+import { restingScene } from '../../../engine/story/key-scenes';
 import type { PlayChecker } from '../../shared/test/play';
 import { contextOf, isInDoubt, stableOf } from '../model/processes';
 import type { AtomicCommit } from '../model/state';
+import { checkKeySentences } from './story/check-key-sentences';
 import { evidence, isTrue, transaction } from './story/evidence';
 import { isReasonTrue } from './story/reasons';
 
 const t = createTranslator('en');
 
 /** Each sentence must be true in its step, and the last one at the end too. No transfer may vanish untold. */
-export const checkPlay: PlayChecker<AtomicCommit> = ({ trace, scenes }) => [
+export const checkPlay: PlayChecker<AtomicCommit> = ({ trace, scenes, keys }) => [
   ...scenes.flatMap(({ step, claim }) => falseIn(rewind(trace, step), claim, `step ${step + 1}`)),
   ...falseIn(trace, scenes.at(-1).claim, 'at rest'),
+  ...falseIn(trace, restingScene(keys.at(-1)).claim, 'after playing'),
+  ...checkKeySentences({ trace, scenes, keys }),
   ...untoldTransfers(trace, scenes),
   ...untoldDoubt(trace, scenes.at(-1).claim),
 ];

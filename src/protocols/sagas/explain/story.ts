@@ -6,11 +6,13 @@ import type { Claim, OwnVerb, Past, Story } from '../../../engine/kernel/story';
 import { last, lowerBound, toArray } from '../../../engine/kernel/vector';
 import { isRunning, nameIn, type Process, type Reached, type World } from '../../../engine/kernel/world';
 import { actClaims } from '../../shared/act-claims';
+import { unusual } from '../../shared/key-sentences';
 import { ringOf } from '../../shared/ring';
 import { about, alarm, claim, ifDies, news } from '../../shared/story';
 import { type Milestone, orderService, type Shop } from '../model/state';
 import { buttons } from './buttons';
 import { face, place, tokens } from './cards';
+import { keySentences } from './key-sentences';
 import { portrait } from './portrait';
 import { remedy } from './remedy';
 import { diskOf, say, writeRequest } from './situation';
@@ -19,6 +21,7 @@ export const story: Story<Shop> = {
   buttons,
   offer: remedy,
   claims,
+  keySentences,
   place,
   face,
   tokens,
@@ -50,7 +53,7 @@ function claims(past: Past<Shop>): readonly Claim[] {
   const own = {
     ...orderClaim(past, act),
     ...lossClaim(past, act, step),
-    ...(result && { because: result.says }),
+    ...(result && { because: unusual(result.says) }),
     step,
   };
   return [...alarms(past), ...actClaims(past, writeRequest).map((each) => ({ ...each, ...own }))];
@@ -76,7 +79,7 @@ function newestClaim(past: Past<Shop>, reached: Reached & { readonly step: StepI
   const failure = milestonesAt(past, reached.step).findLast(
     ({ milestone }) => milestone !== reached.milestone && ['rejected', 'cancelled'].includes(milestone),
   );
-  return failure ? { ...told, because: milestoneClaim(past, { ...failure, step: reached.step }).says } : told;
+  return failure ? { ...told, because: unusual(milestoneClaim(past, { ...failure, step: reached.step }).says) } : told;
 }
 
 function milestonesAt({ milestones }: Past<Shop>, step: StepIndex): readonly Reached[] {
@@ -101,6 +104,7 @@ const chapters: readonly Milestone[] = [
   'delivered',
 ];
 const keys: readonly Milestone[] = ['compensated', 'empty', 'late', 'repeated', 'placed'];
+const surprises: readonly Milestone[] = ['refused', 'cancelling', 'rejected'];
 const risky: readonly Milestone[] = ['placed', 'placedAlone', 'confirming', 'cancelling'];
 
 /** Any milestone of a step can begin a chapter. */
@@ -115,10 +119,12 @@ export function milestoneClaim(
 ): Claim {
   const values = { name: nameIn(past, process), pattern: past.setup.config.pattern, ...portrait.readable(facts, past) };
   const isIn = (list: readonly string[]): boolean => list.includes(milestone);
+  const why = `story.why.${milestone}`;
+  const isOverdrawn = milestone === 'applied' && Number(facts.free) < 0;
   return claim(milestone, say(`milestone.${milestone}`, values), news, {
     actor: process,
     about: about(process),
-    because: say(`story.why.${milestone}`, values),
+    because: isIn(surprises) || isOverdrawn ? unusual(say(why, { ...values, surprise: milestone })) : say(why, values),
     chapter: chapterAt(past, step),
     next: remedy(past.head.world) ?? (isIn(risky) ? ifDies(past.head.world, process) : null),
     isKey: isIn(keys),

@@ -2,15 +2,20 @@ import { createTranslator } from '../../../engine/i18n/translator';
 import { actorOf, arrivalIn, rewind, worldAt } from '../../../engine/kernel/run';
 import { at, last, toArray } from '../../../engine/kernel/vector';
 import { isRunning, nameIn } from '../../../engine/kernel/world';
+import { restingScene } from '../../../engine/story/key-scenes';
+import { falseKeySentences, hiddenSurprises } from '../../shared/test/key-sentences';
 import type { PlayChecker } from '../../shared/test/play';
 import { recordOf, type Shop } from '../model/state';
 
 const t = createTranslator('en');
 
 /** Each sentence must be true in its step, and the last one at the end too. No order may fail untold. */
-export const checkPlay: PlayChecker<Shop> = ({ trace, scenes }) => [
+export const checkPlay: PlayChecker<Shop> = ({ trace, scenes, keys }) => [
   ...scenes.flatMap((scene) => falseIn(rewind(trace, scene.step), scene, `step ${scene.step + 1}`)),
   ...falseIn(trace, scenes.at(-1), 'at rest'),
+  ...falseIn(trace, restingScene(keys.at(-1)), 'after playing'),
+  ...falseKeySentences({ trace, scenes, keys }, keyTruths),
+  ...hiddenSurprises({ trace, scenes, keys }, routineIds),
   ...untoldOrders(trace, scenes),
 ];
 
@@ -116,4 +121,25 @@ const checks = {
     toArray(shop.orders).every(({ id }) => allAre('applied')({ services, order: id })),
   rejected: (facts) => answersIn(facts).includes(facts.error),
   'why.rejected': ({ error }) => error === 'BUSY',
+  'key.begun': (facts) => hasStatus('pending')(facts) && facts.shop.calls.every(({ call }) => call.type === 'Try'),
+  'key.confirming': (facts) => hasStatus('confirming')(facts) && allAre('tried', 'confirmed')(facts),
+  'key.refused': (facts) => checks.refused(facts) && checks['why.refused'](facts),
+  'key.cancelling': (facts) => checks.cancelling(facts) && checks['why.cancelling'](facts),
+  'key.repeated': (facts) => checks.repeated(facts) && checks['why.repeated'](facts),
+  'key.rejected': (facts) => answersIn(facts).includes('BUSY'),
+  'key.applied': (facts) => checks.applied(facts) && hasFree(facts) && facts.free < 0,
 };
+
+const keyTruths = Object.fromEntries(
+  Object.keys(checks)
+    .filter((id) => id.startsWith('key.') || id === 'orders')
+    .map((id) => [`sagas.story.${id}`, (past, _, key) => falseIn(past, key, '').length === 0]),
+);
+
+const routineIds = [
+  ...['begun', 'tried', 'confirmed', 'repeated'].flatMap((id) => [`milestone.${id}`, `story.why.${id}`]),
+  ...['applied', 'compensated', 'confirming', 'released', 'empty'].map((id) => `story.why.${id}`),
+  ...['retried', 'completed', 'cancelled', 'placed', 'delivered'].map((id) => `story.why.${id}`),
+  'story.idle.because',
+  'story.dies.because',
+].map((id) => `sagas.${id}`);

@@ -152,7 +152,7 @@ function coordinatorDies(past: CommitPast, course: Course): Claim | null {
     .filter((id) => id !== coordinator && !to.includes(id) && !known.has(id));
   if (isDecided && rest.length === 0) return null;
   if (to.length === participants.length)
-    return claimOf('dies.undecided', coordinator, { name }, { ...more, why: 'dies.undecided.sent' });
+    return claimOf('dies.undecided', coordinator, { name }, { ...more, why: 'dies.undecided.sent', surprise: 'sent' });
   const values = {
     ...{ name, decision: isCommit ? 'commit' : 'abort' },
     ...{ ...namesFor(past, 'to', to), ...namesFor(past, 'rest', rest) },

@@ -3,20 +3,28 @@ import type { ProcessId } from '../../../../engine/kernel/ids';
 import type { Facts, RuleId } from '../../../../engine/kernel/protocol';
 import type { WhatIf } from '../../../../engine/kernel/story';
 import { isRunning, nameIn, processOf } from '../../../../engine/kernel/world';
+import { unusual } from '../../../shared/key-sentences';
 import { claim, news } from '../../../shared/story';
 import type { CommitPast } from './course';
 import type { Claim, ClaimKind } from './kinds';
 import { say } from './parts';
+
+interface Reason {
+  readonly why?: string | null;
+  /** Names a reason that playing must not leave out. The key sentences choose their line by this name. */
+  readonly surprise?: string | null;
+}
 
 /** A claim and its reason, which has the same values. */
 export function claimOf(
   kind: ClaimKind,
   actor: ProcessId | null,
   values: Facts,
-  more: Partial<Claim> & { readonly why?: string | null } = {},
+  more: Partial<Claim> & Reason = {},
 ): Claim {
-  const { why = `${kind}.because`, ...rest } = more;
-  const because = why === null ? null : say(`claim.${why}`, values);
+  const { why = `${kind}.because`, surprise = null, ...rest } = more;
+  const reason = why === null ? null : say(`claim.${why}`, values);
+  const because = reason && surprise !== null ? unusual({ ...reason, values: { ...values, surprise } }) : reason;
   return { ...claim(kind, say(`claim.${kind}`, values), news, { actor, because }), ...rest };
 }
 

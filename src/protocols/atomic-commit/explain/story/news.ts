@@ -84,6 +84,7 @@ function vote(past: CommitPast, reached: Milestone, before: readonly Milestone[]
       : claimOf('no', process, names, {
           ...more,
           why: `no.${reason}`,
+          surprise: String(reason),
           isKey: rulesOff.includes('commit-needs-all-yes'),
         });
   }
@@ -219,7 +220,8 @@ function decided(past: CommitPast, reached: Milestone, before: readonly Mileston
       ? ['decision-before-sent', 'because']
       : ['precommit-before-commit', 'skeen'];
     const why = config.variant === 'book' || rulesOff.includes(rule) ? 'unsafe' : safe;
-    return claimOf(kind, coordinator, values, { ...more, why: `foundNothing.${why}` });
+    const surprise = why === 'unsafe' ? why : null;
+    return claimOf(kind, coordinator, values, { ...more, why: `foundNothing.${why}`, surprise });
   }
   // A participant that has said No is silent too, but it has not crashed.
   if (kind === 'withoutSome' && rulesOff.includes('commit-needs-all-yes'))
@@ -228,12 +230,13 @@ function decided(past: CommitPast, reached: Milestone, before: readonly Mileston
   if (reached.facts.decision === 'abort') {
     // Everybody had said Yes before PreCommit, so this No is the answer to PreCommit.
     const isLate = kind === 'no' && before.some(({ milestone }) => milestone === 'preCommitted');
-    const why = isLate ? 'abort.late' : `abort.${kind}`;
+    const surprise = isLate ? 'late' : kind;
     const isKey = kind === 'silent' || kind === 'unconfirmed';
     return claimOf('abort', coordinator, values, {
       ...more,
       isKey,
-      why: rulesOff.includes('commit-needs-all-yes') ? null : why,
+      why: rulesOff.includes('commit-needs-all-yes') ? null : `abort.${surprise}`,
+      surprise,
     });
   }
   return claimOf('commit', coordinator, values, {

@@ -3,6 +3,7 @@ import { arrivalIn } from '../../../../engine/kernel/run';
 import type { Step } from '../../../../engine/kernel/trace';
 import { at } from '../../../../engine/kernel/vector';
 import { isRunning, nameIn, processOf } from '../../../../engine/kernel/world';
+import { unusual } from '../../../shared/key-sentences';
 import { about } from '../../../shared/story';
 import { transactionId } from '../../model/messages';
 import { type CommitProcess, isInDoubt } from '../../model/processes';
@@ -41,10 +42,11 @@ export function decisionNews(
   };
   const id: ClaimKind = kind === 'told' || kind === 'timer' || kind === 'leads' ? `${kind}.${decision}` : kind;
   // The last one to decide also says how, if no coordinator has told it.
-  if (finished !== null) return { ...finished, because: say(`claim.${id}`, values) };
+  if (finished !== null) return { ...finished, because: unusual(say(`claim.${id}`, values)) };
   return claimOf(id, reached.process, values, {
     about: about(reached.process, ...(from === null ? [] : [from])),
     why: reason ?? (kind === 'leads' && decision === 'commit' ? ifAllSaidYes(past, `${id}.because`) : `${id}.because`),
+    surprise: source ?? reason,
     ...(source && { source }),
   });
 }
@@ -194,6 +196,7 @@ function finish(past: CommitPast, course: Course): Claim | null {
   return claimOf(`all.${decision}`, decided.length === 1 ? (decided[0] ?? null) : null, values, {
     ...{ chapter: isDone ? chapter('done') : null, about: about(...decided) },
     why: isSure ? `all.${why}` : null,
+    surprise: open.length === 0 ? null : why,
     next: isReady ? next : isSaved ? worse : null,
   });
 }

@@ -8,6 +8,7 @@ import { buttons } from './buttons';
 import { type CommitPast, courseOf } from './course';
 import { face, ring } from './face';
 import { fields } from './fields';
+import { keySentences } from './key-sentences';
 import type { Claim } from './kinds';
 import { newsOf } from './news';
 import { say } from './parts';
@@ -23,6 +24,7 @@ export const story: Story<AtomicCommit> = {
   face,
   ring,
   claims,
+  keySentences,
   place,
   tokens,
   fields,

@@ -12,11 +12,13 @@ import { last, slice, toArray } from '../../../../engine/kernel/vector';
 import { isRunning, nameIn, type World } from '../../../../engine/kernel/world';
 import { chaptersOf } from '../../../../engine/story/chapters';
 import { tell } from '../../../../engine/story/telling';
+import { overlongLines, playFrom } from '../../../shared/test/scripted-play';
 import { impossibleIn } from '../../../shared/test/what-if';
 import { commitPerformanceOf } from '../../explain/run-fixture';
 import { story } from '../../explain/story/story';
 import type { AtomicCommit } from '../../model/state';
 import type { CommitTrace } from '../properties/chaos';
+import { checkKeySentences } from './check-key-sentences';
 import { isTrue } from './evidence';
 import { random } from './random-runs';
 import { isReasonTrue } from './reasons';
@@ -48,6 +50,12 @@ describe('the story of a transaction', () => {
       });
     });
     expect(wrong).toEqual([]);
+  });
+
+  it('has key sentences that stay true and hide no surprise', () => {
+    const plays = [...shipped, ...random.filter((_, i) => i % 40 === 0)].map((trace) => playFrom(trace, story));
+    expect(plays.flatMap(checkKeySentences)).toEqual([]);
+    expect(plays.flatMap(overlongLines)).toEqual([]);
   });
 
   it('says only what is true at the end of random runs', () => {

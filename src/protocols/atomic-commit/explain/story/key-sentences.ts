@@ -1,0 +1,85 @@
+import type { KeySentences } from '../../../../engine/kernel/key-sentences';
+import type { Claim, StorySentence } from '../../../../engine/kernel/story';
+import type { Setup } from '../../../../engine/kernel/world';
+import { sharedKeySentences } from '../../../shared/key-sentences';
+import type { AtomicCommit } from '../../model/state';
+import type { ClaimKind } from './kinds';
+import { say } from './parts';
+
+type Table = KeySentences<ClaimKind | 'resent'>;
+type OneLine = (claim: Claim) => StorySentence | null;
+
+export const keySentences = ({ config: { variant } }: Setup<AtomicCommit>): Table =>
+  variant === 'book' ? book : variant === 'skeen' ? skeen : twoPhase;
+
+function line(id: string): OneLine {
+  return ({ says }) => say(`key.${id}`, says.values);
+}
+
+/** Each of these surprises has a line of its own. Any other keeps the claim whole. */
+function lineFor(...surprises: readonly string[]): OneLine {
+  return ({ kind, says, because }) => {
+    const surprise = surprises.find((each) => each === because?.values.surprise);
+    return surprise === undefined ? null : say(`key.${kind}.${surprise}`, says.values);
+  };
+}
+
+const voting: readonly ClaimKind[] = ['yes', 'yes.book', 'allYes'];
+/** A participant does what was decided. If it did the opposite, its claim would be an alarm. */
+const obeying: readonly ClaimKind[] = ['told.commit', 'told.abort', 'untouched', 'answered'];
+
+const common: Table = {
+  ...sharedKeySentences,
+  idle: {},
+  transfer: { covers: voting },
+  queued: { covers: voting },
+  refuse: {},
+  yes: { says: line('yes'), covers: voting },
+  allYes: {},
+  no: { saysUnusual: lineFor('funds', 'unable'), covers: voting },
+  abort: { saysUnusual: lineFor('no', 'late', 'silent', 'unconfirmed'), covers: obeying },
+  found: { covers: obeying },
+  foundNothing: { saysUnusual: lineFor('unsafe'), covers: obeying },
+  learnt: { covers: obeying },
+  resent: { covers: obeying },
+  asks: {},
+  peer: {},
+  'told.commit': {},
+  'told.abort': {},
+  untouched: {},
+  answered: { saysUnusual: lineFor('presumption') },
+  'all.commit': {},
+  'all.abort': { saysUnusual: lineFor('unasked') },
+  'dies.undecided': { says: line('dies.undecided') },
+  'returns.inDoubt': {},
+  'returns.known': {},
+  'returns.free': {},
+};
+
+const twoPhase: Table = {
+  ...common,
+  commit: { says: line('commit'), covers: obeying },
+  forgets: { says: line('forgets'), covers: obeying },
+};
+
+const book: Table = {
+  ...common,
+  'yes.book': { covers: voting },
+  precommits: { says: line('precommits'), covers: ['precommitted.book'] },
+  'precommitted.book': {},
+  commit: { says: line('commit.book'), covers: obeying },
+  'timer.commit': { says: line('timer.commit') },
+  'timer.abort': { says: line('timer.abort') },
+};
+
+const skeen: Table = {
+  ...common,
+  precommits: { says: line('precommits'), covers: ['precommitted.skeen'] },
+  'precommitted.skeen': {},
+  commit: { says: line('commit.skeen'), covers: obeying },
+  withoutSome: { says: line('withoutSome'), covers: obeying },
+  takesOver: { says: line('takesOver') },
+  spreads: {},
+  'leads.commit': { says: line('leads.commit'), covers: obeying },
+  'leads.abort': { says: line('leads.abort'), covers: obeying },
+};

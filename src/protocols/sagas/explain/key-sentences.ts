@@ -1,0 +1,51 @@
+import type { KeySentences } from '../../../engine/kernel/key-sentences';
+import type { Claim, StorySentence } from '../../../engine/kernel/story';
+import type { Setup } from '../../../engine/kernel/world';
+import type { ActKind } from '../../shared/act-claims';
+import { sharedKeySentences } from '../../shared/key-sentences';
+import type { Milestone, Pattern, Shop } from '../model/state';
+import { say } from './situation';
+
+type Table = KeySentences<Milestone | ActKind | 'idle'>;
+
+export const keySentences = ({ config }: Setup<Shop>): Table => tables[config.pattern];
+
+const line = ({ kind, says }: Claim): StorySentence => say(`story.key.${kind}`, says.values);
+
+/** The line tells only the milestone's own reason. A wait or a failed order can have replaced that. */
+const lineWithCause = (claim: Claim): StorySentence | null =>
+  claim.because?.values.surprise === claim.kind ? line(claim) : null;
+
+const common: Table = {
+  ...sharedKeySentences,
+  idle: {},
+  retried: {},
+  repeated: {
+    says: line,
+    covers: ['repeated'],
+    isRelated: (own, later) => own.says.values.call === later.says.values.call,
+  },
+};
+
+const undoing: Table = {
+  ...common,
+  rejected: { saysUnusual: (claim) => (claim.says.values.error === 'BUSY' ? lineWithCause(claim) : null) },
+  refused: { saysUnusual: lineWithCause },
+  cancelling: { saysUnusual: lineWithCause },
+  empty: {},
+  completed: {},
+  cancelled: {},
+};
+
+const tables: Readonly<Record<Pattern, Table>> = {
+  saga: { ...undoing, 'act.request': { covers: ['begun'] }, begun: {}, applied: {}, compensated: {} },
+  tcc: {
+    ...undoing,
+    begun: { says: line, covers: ['tried'] },
+    tried: {},
+    confirming: { says: line, covers: ['confirmed'] },
+    confirmed: {},
+    released: {},
+  },
+  outbox: { ...common, placed: {}, applied: { saysUnusual: lineWithCause }, delivered: {} },
+};
