@@ -55,7 +55,7 @@ describe('real logs', () => {
 
 it('an observed vote has the zxid that its receiver compares', async () => {
   const { moments } = await reportOn(textsOf('written-zk34-leader-killed'));
-  const votes = moments.flatMap(({ sent }) => (sent?.token.form === 'ballot' ? sent.token : []));
+  const votes = moments.flatMap(({ sent }) => (sent?.token.form === 'vote' ? sent.token : []));
   expect(votes.length).toBeGreaterThan(1);
   for (const { detail } of votes) expect(detail.full.values.position).toMatch(/^0x[0-9a-f]+$/);
 });

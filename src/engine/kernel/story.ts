@@ -5,6 +5,7 @@ import type { Instant, ProcessId, StepIndex } from './ids';
 import type { KeySentences } from './key-sentences';
 import type { Effect, Facts, ProtocolTypes } from './protocol';
 import type { Ring } from './ring';
+import type { TokenForm } from './token-form';
 import type { Step, Trace } from './trace';
 import type { Process, Running, Setup, World } from './world';
 
@@ -307,9 +308,9 @@ export interface LogEntry extends Pick<Cell, 'era' | 'colour' | 'where' | 'write
 
 /** A mark that a message carries and leaves on the card of its receiver. */
 export interface Token extends Coloured {
-  readonly form: 'ballot' | 'entry' | 'yes' | 'no' | 'question' | 'notice' | 'request' | 'truncate' | 'snapshot';
+  readonly form: TokenForm;
   readonly label: string;
-  /** Solid: the best vote once another server has adopted it, or a committed entry. */
+  /** A committed entry, which is solid, or the best vote once another server has adopted it. */
   readonly final: boolean;
   /** What the block of this entry will show in place of the label, where it has room: `2 | x = 7`. */
   readonly called?: string;
@@ -319,7 +320,7 @@ export interface Token extends Coloured {
   readonly name?: string;
   /** What its message asks for, in people's words: "tell me the outcome". */
   readonly caption?: Sentence;
-  /** What the receiver of a ballot compares: "zxid 1.2", or "1.2" where there is little room. */
+  /** What the receiver of a vote or a ballot compares: "zxid 1.2", or "1.2" where there is little room. */
   readonly detail?: { readonly full: Sentence; readonly short: string };
 }
 

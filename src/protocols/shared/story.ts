@@ -51,6 +51,15 @@ export const general = (id: string, values: Facts): StorySentence => ({ id, valu
 export const named = (name: string, tokens: readonly Token[]): readonly Token[] =>
   tokens.map((token) => ({ name, ...token }));
 
+/** The vote Yes or No. */
+export const voteToken = (isYes: boolean): Token => ({
+  form: isYes ? 'vote' : 'veto',
+  label: isYes ? 'Yes' : 'No',
+  era: 'vacant',
+  final: false,
+  wave: '',
+});
+
 /** What if this process died now? Null if it is down already. */
 export function ifDies<P extends ProtocolTypes>(world: World<P>, id: ProcessId): WhatIf | null {
   const name = nameIn(world, id);

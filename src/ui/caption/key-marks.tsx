@@ -1,8 +1,10 @@
 import type { JSX } from 'react';
 import type { Translate } from '../../engine/i18n/translator';
 import type { Era } from '../../engine/kernel/story';
+import type { TokenForm } from '../../engine/kernel/token-form';
 import { ownName, type Speaker } from '../../engine/story/own-name';
 import { eraColour, eraInk } from '../stage/era-colour';
+import { Mark } from '../stage/mark';
 
 export interface KeyMark {
   readonly id: string;
@@ -17,6 +19,16 @@ export function keyMarks(era: Era, committed = era): readonly KeyMark[] {
     { id: 'key.committed', mark: <rect {...box} stroke={mid} fill={mid} /> },
   ];
 }
+
+export const voteMarks = (forms: readonly TokenForm[]): readonly KeyMark[] =>
+  forms.map((form) => ({
+    id: `key.${form}`,
+    mark: (
+      <g transform="translate(12.5 10.5)">
+        <Mark form={form} label="" era="vacant" final={false} height={15} />
+      </g>
+    ),
+  }));
 
 /** A protocol can have its own word for a mark. */
 export const keyName = (t: Translate, speaker: Speaker, id: string): string =>

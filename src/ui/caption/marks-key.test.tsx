@@ -17,13 +17,13 @@ function keyAfter(setup: string, commands: string, view: ViewName = 'states'): s
 it('explains the blocks, the halves, the rings and the boxes of a write', () => {
   const key = keyAfter('servers: 5', 'run settled\nS5 create /a\nrun until S1 sends ACK');
   expect(key).toMatch(
-    /not known to be committed.*Upper half.*A ring is a timer.*Each box is one answer.*A majority of five/,
+    /token-vote.*a vote.*not known to be committed.*Upper half.*A ring is a timer.*Each box is one answer.*A majority of five/,
   );
   expect(key).not.toContain('A zxid like');
 });
 
 it('leaves out what the picture does not have', () => {
-  expect(keyAfter('servers: 3', 'run settled')).not.toMatch(/committed|Each box|writing to disk/);
+  expect(keyAfter('servers: 3', 'run settled')).not.toMatch(/token-veto|committed|Each box|writing to disk/);
   expect(keyAfter('servers: 3', 'run settled', 'time')).toContain('writing to disk');
 });
 

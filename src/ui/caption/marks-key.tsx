@@ -1,12 +1,14 @@
 import type { JSX } from 'react';
 import { useWords } from '../../engine/i18n/use-words';
 import type { Tally, Term } from '../../engine/kernel/story';
+import { toArray } from '../../engine/kernel/vector';
 import { worldAtPlayhead } from '../../engine/runs/selectors';
 import { ringsIn } from '../../engine/story/rings';
 import { factsOfView, type ViewName } from '../../engine/story/view-facts';
 import { usePlayer } from '../../state/player/use-player';
+import { useToldRun } from '../layout/use-story';
 import { paintOf } from '../stage/era-colour';
-import { type KeyMark, keyMarks, keyName, markView, writeMark } from './key-marks';
+import { type KeyMark, keyMarks, keyName, markView, voteMarks, writeMark } from './key-marks';
 import { majorityOf } from './quorum-note';
 import './marks-key.css';
 
@@ -22,7 +24,10 @@ export function MarksKey({ tally, terms, view }: MarksKeyProps): JSX.Element {
   const { story } = usePlayer((state) => state.entry);
   const world = usePlayer(worldAtPlayhead);
   const cell = world.processes.flatMap((each) => story.place(each, world).cells).at(-1);
+  const flights = toArray(useToldRun().telling.flights).filter(({ sentAt }) => sentAt <= world.now);
+  const votes = (['vote', 'veto'] as const).filter((form) => flights.some(({ tokens }) => tokens[0]?.form === form));
   const marks = [
+    ...voteMarks(votes),
     ...(cell ? keyMarks(paintOf(cell)) : []),
     ...(factsOfView(view).isTimeLine ? [{ ...writeMark, id: 'key.lane' }] : []),
   ];

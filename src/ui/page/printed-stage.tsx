@@ -23,7 +23,7 @@ import { type CrowdLook, crowdMark } from '../stage/crowd';
 import { Cuts } from '../stage/cuts';
 import { type Flight, flightsIn, hasName, isSwarm, placeOf, textsOf } from '../stage/flights';
 import { heldIn } from '../stage/held';
-import { Mark } from '../stage/mark';
+import { Mark, markWidth } from '../stage/mark';
 import { LabelledWays, Messages, Tails } from '../stage/messages';
 import { placesIn } from '../stage/places-in';
 import { shownTally } from '../stage/places-of';
@@ -221,17 +221,30 @@ interface CrowdProps extends CrowdLook {
   readonly now: Instant;
 }
 
-/** The messages that the page paints on a canvas. */
+/** The messages that the page paints on a canvas. No tail may shine through the label of a vote. */
 const Crowd = ({ flights, now, ...look }: CrowdProps): JSX.Element => (
   <g className="sky-crowd">
     {flights
       .toSorted((a, b) => Number(hasName(a, now)) - Number(hasName(b, now)))
       .map((flight) =>
         flight.tokens.slice(0, 1).map((token) => {
-          const { opacity, ...mark } = crowdMark(flight, token, look, hasName(flight, now));
+          const { opacity, ...mark } = crowdMark(token, look, hasName(flight, now));
+          const [width, height] = [markWidth(mark, mark.height), mark.height];
           return (
-            <g key={flight.id} transform={translateTo(placeOf(flight, now))} opacity={opacity}>
-              <Mark {...mark} />
+            <g key={flight.id} transform={translateTo(placeOf(flight, now))}>
+              {token.detail && mark.label !== '' && (
+                <rect
+                  className="stage-ground"
+                  x={-width / 2}
+                  y={-height / 2}
+                  width={width}
+                  height={height}
+                  rx={height / 2}
+                />
+              )}
+              <g opacity={opacity}>
+                <Mark {...mark} />
+              </g>
             </g>
           );
         }),

@@ -15,4 +15,4 @@ export function voteBefore(lane: Lane | undefined, place: Place, now: number): s
 }
 
 const voteIn = ({ life, stance }: Place): string | null =>
-  (life === 'up' && stance.filter(isToken).find(({ form }) => form === 'ballot')?.label) || null;
+  (life === 'up' && stance.filter(isToken).find(({ form }) => form === 'vote')?.label) || null;

@@ -1,6 +1,7 @@
 import type { JSX } from 'react';
+import type { Translate } from '../../engine/i18n/translator';
 import { isDown, isToken, type Place, type Token } from '../../engine/kernel/story';
-import { asShortMark, shortLabel } from '../../engine/story/ballot-text';
+import { asShortMark, longLabel } from '../../engine/story/ballot-text';
 import { textWidth } from '../../engine/text/text-width';
 import { entryOf, namedCells } from './card-disk';
 import type { CardProps } from './card-props';
@@ -44,7 +45,13 @@ function BesideName(props: CardProps): JSX.Element {
   const role = face.title === null ? [] : [face.title];
   const readable = { ...size, smallestFont: Math.min(13, size.font) };
   const fitting = (lines: readonly Parts[]): Line | null =>
-    firstFitting(lines.flatMap(withDetail), before, room, hasDetail ? readable : size, words);
+    firstFitting(
+      lines.flatMap((parts) => withDetail(parts, words)),
+      before,
+      room,
+      hasDetail ? readable : size,
+      words,
+    );
   const vote = hasVoteRow ? fitting(all.filter((parts) => parts.some(isToken))) : null;
   // A line of words leaves the marks to the title. If that has no room for them, they matter more than those words.
   const short = { ...bold, mark: size.mark * 0.85, smallestFont: bold.font * 0.75 };
@@ -93,20 +100,16 @@ function titleWithEra(
 }
 
 /** The forms of a line with the detail of its vote, the longest first. */
-function withDetail(parts: Parts): readonly Parts[] {
+function withDetail(parts: Parts, words: Translate): readonly Parts[] {
   const vote = parts.find(isToken);
   if (vote?.detail === undefined) return [parts];
-  const { full, short } = vote.detail;
-  return [[...parts, full], [vote, full], [vote, { id: 'story.plain', values: { text: short } }], [vote]];
+  const long = { ...vote, label: longLabel(vote, words) };
+  return [parts.map((part) => (part === vote ? long : part)), [long], [asShortMark(vote)], [vote]];
 }
 
-/** The same as one mark, for an upright card. The detail matters more than the plate. */
-function shortMarks(tokens: readonly Token[]): readonly Parts[] {
-  const [vote] = tokens;
-  if (vote?.detail === undefined) return [tokens];
-  const text = shortLabel(vote).replaceAll(' ', '');
-  return [[asShortMark(vote)], [{ ...vote, label: text }], [{ id: 'story.plain', values: { text } }], tokens];
-}
+/** The same for an upright card. */
+const shortMarks = (tokens: readonly Token[]): readonly Parts[] =>
+  tokens[0]?.detail ? [[asShortMark(tokens[0])], tokens] : [tokens];
 
 /** On a phone and in a large group: the role and a second row, or the one that matters more. */
 function BelowName(props: CardProps): JSX.Element {

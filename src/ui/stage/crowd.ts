@@ -1,14 +1,14 @@
 import type { Token } from '../../engine/kernel/story';
-import { shortLabel } from '../../engine/story/ballot-text';
+import { isVote, shortLabel } from '../../engine/story/ballot-text';
 import type { Measures } from '../layout/measures';
 import { paintOf } from './era-colour';
 import { type Flight, hasName, placeOf } from './flights';
-import { cross, eraClass, fontOf, isRound, markWidth, tick } from './mark';
+import { eraClass, fontOf, inscriptionOf, isRound, lookClass, markWidth } from './mark';
 
 /** How the small messages look: with a label, or only as a shape. */
 export interface CrowdLook {
   readonly height: number;
-  /** The height of a ballot with its detail. */
+  /** The height of a vote with its detail. */
   readonly labelHeight: number;
   /** Longer labels are left out. */
   readonly mostLetters: number;
@@ -23,14 +23,15 @@ interface CrowdMark extends Pick<Token, 'form' | 'label' | 'era' | 'final'> {
   readonly opacity: number;
 }
 
-/** How a message looks in the crowd. Votes that win nothing must not hide the others. */
-export function crowdMark({ size }: Flight, token: Token, look: CrowdLook, isLabelled = false): CrowdMark {
+/** How a message looks in the crowd. The votes for which there is no room must not hide the others. */
+export function crowdMark(token: Token, look: CrowdLook, isLabelled: boolean): CrowdMark {
   const { form, final } = token;
-  const era = paintOf(token);
-  if (isLabelled) return { form, label: shortLabel(token), era, final, height: look.labelHeight, opacity: 0.85 };
-  if (size === 'dot') return { form, label: '', era, final: true, height: look.height / 2, opacity: 0.5 };
-  const opacity = form === 'ballot' && !final ? 0.42 : 0.8;
-  return { form, label: crowdLabel(token, look), era, final, height: look.height, opacity };
+  const mark = { form, final, era: paintOf(token), opacity: token.detail && !isLabelled ? 0.45 : 0.75 };
+  if (isLabelled) return { ...mark, label: shortLabel(token), height: look.labelHeight };
+  if (!isVote(token)) return { ...mark, label: crowdLabel(token, look), height: look.height };
+  const label = crowdLabel({ form, label: inscriptionOf(token, look.height).bold }, look);
+  // A pill is wider than the other shapes, and a large election must not fill the sky.
+  return { ...mark, label, height: look.height * (label === '' ? 0.7 : 1) };
 }
 
 interface Sprite {
@@ -71,13 +72,13 @@ export function attachCrowd(
     if (context === null || (present === theme && Math.abs(now - painted) * pixelsPerInstant < 1)) return;
     painted = now;
     context.clearRect(0, 0, canvas.width, canvas.height);
-    // The labels come last, so that no dot lies on them.
+    // The labels come last, so that nothing lies on them.
     if (present !== theme)
       signs = [false, true].flatMap((isLabel) =>
         flights.flatMap((flight) => {
           const [token] = flight.tokens;
           if (token === undefined || (isLabel && flight.named === null)) return [];
-          return { flight, isLabel, ...spriteOf(crowdMark(flight, token, look, isLabel), canvas, scale, present) };
+          return { flight, isLabel, ...spriteOf(crowdMark(token, look, isLabel), canvas, scale, present) };
         }),
       );
     theme = present;
@@ -96,7 +97,7 @@ const border = 2;
 /** Drawing a bitmap is faster than drawing a shape, and a frame does it a thousand times. */
 function spriteOf(mark: CrowdMark, canvas: HTMLCanvasElement, scale: number, theme: string): Sprite {
   const { form, label, era, final } = mark;
-  const key = `${form} ${label} ${era} ${final} ${mark.height} ${scale} ${theme}`;
+  const key = `${form} ${label} ${era} ${final} ${mark.height} ${mark.opacity} ${scale} ${theme}`;
   const known = sprites.get(key);
   if (known !== undefined) return known;
   const width = markWidth(mark, mark.height) + 2 * border;
@@ -108,68 +109,78 @@ function spriteOf(mark: CrowdMark, canvas: HTMLCanvasElement, scale: number, the
   if (context !== null) {
     context.scale(scale, scale);
     context.translate(width / 2, height / 2);
-    draw(context, mark, coloursOf(canvas, eraClass(era), theme));
+    draw(context, mark, coloursOf(canvas, `${lookClass(mark)} ${eraClass(era)}`, theme));
   }
   const made = { image: sprite, width, height };
   sprites.set(key, made);
   return made;
 }
 
-function draw(
-  context: CanvasRenderingContext2D,
-  token: CrowdMark,
-  { solid, onSolid, line, paper, font }: Colours,
-): void {
+function draw(context: CanvasRenderingContext2D, token: CrowdMark, { plate, edge, text, paper, font }: Colours): void {
   const { height, opacity } = token;
-  const isSolid = token.final || token.form === 'yes' || token.form === 'question';
+  const { sign, signX, bold, light, textX } = inscriptionOf(token, height);
   const width = markWidth(token, height);
   context.beginPath();
   if (isRound(token)) context.arc(0, 0, height / 2, 0, 2 * Math.PI);
-  else context.roundRect(-width / 2, -height / 2, width, height, token.form === 'ballot' ? height / 2 : 3);
+  else
+    context.roundRect(
+      -width / 2,
+      -height / 2,
+      width,
+      height,
+      isVote(token) || token.form === 'ballot' ? height / 2 : 3,
+    );
   context.fillStyle = paper;
   context.fill();
   context.globalAlpha = opacity;
-  context.fillStyle = solid;
-  context.strokeStyle = isSolid ? onSolid : line;
-  context.lineWidth = 1.8;
-  if (isSolid) context.fill();
-  else context.stroke();
+  context.fillStyle = plate;
+  context.strokeStyle = edge;
+  context.lineWidth = 1.2;
+  context.fill();
+  context.stroke();
   // A faint tick on a faint plate would leave a grey dot.
-  if (isSolid) context.globalAlpha = 1;
-  if (token.form === 'yes' || token.form === 'no') {
-    context.scale(height / 26, height / 26);
-    context.stroke(new Path2D(token.form === 'yes' ? tick : cross));
-    return;
-  }
-  context.fillStyle = isSolid ? onSolid : line;
-  context.font = `650 ${fontOf(token, height)}px ${font}`;
-  context.textAlign = 'center';
+  context.globalAlpha = 1;
+  context.fillStyle = text;
   context.textBaseline = 'middle';
-  context.fillText(token.label, 0, height * 0.04);
+  const fontWith = (weight: number): string => `${weight} ${fontOf(token, height)}px ${font}`;
+  context.font = fontWith(400);
+  const lightWidth = context.measureText(light).width;
+  context.font = fontWith(650);
+  const boldWidth = context.measureText(bold).width;
+  const left = textX - (boldWidth + lightWidth) / 2;
+  context.fillText(bold, left, height * 0.04);
+  context.font = fontWith(400);
+  context.fillText(light, left + boldWidth, height * 0.04);
+  if (sign === null) return;
+  context.translate(signX, 0);
+  context.scale(height / 26, height / 26);
+  context.strokeStyle = text;
+  context.lineWidth = 2.4;
+  context.stroke(new Path2D(sign));
 }
 
 interface Colours {
-  readonly solid: string;
-  readonly onSolid: string;
-  readonly line: string;
+  readonly plate: string;
+  readonly edge: string;
+  readonly text: string;
   readonly paper: string;
   readonly font: string;
 }
 
 const palettes = new Map<string, Colours>();
 
-/** The classes of an epoch define its colours. So this asks an element that has such a class, which is slow. */
-function coloursOf(canvas: HTMLCanvasElement, era: string, theme: string): Colours {
-  const key = `${era} ${theme}`;
+/** The classes of a mark define its colours. So this asks an element that has them, which is slow. */
+function coloursOf(canvas: HTMLCanvasElement, classes: string, theme: string): Colours {
+  const key = `${classes} ${theme}`;
   const known = palettes.get(key);
   if (known !== undefined) return known;
   const sample = document.createElement('span');
-  sample.className = era;
+  sample.className = classes;
   canvas.after(sample);
   const style = getComputedStyle(sample);
   const read = (name: string): string => style.getPropertyValue(name);
   const colours = {
-    ...{ solid: read('--solid'), onSolid: read('--on-solid'), line: read('--line') },
+    ...{ plate: read('--plate'), edge: read('--edge'), text: read('--text') },
     ...{ paper: read('--paper'), font: style.fontFamily },
   };
   sample.remove();

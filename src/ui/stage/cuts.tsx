@@ -1,6 +1,7 @@
 import type { JSX } from 'react';
 import { useWords } from '../../engine/i18n/use-words';
 import { sidesOf } from '../../engine/kernel/world';
+import { isVote } from '../../engine/story/ballot-text';
 import { textWidth } from '../../engine/text/text-width';
 import { paintOf } from './era-colour';
 import { type Sky, within } from './flights';
@@ -80,7 +81,7 @@ function HeldMessage({ message, height }: { message: HeldItem; height: number })
   return (
     <g data-held>
       <g transform={translateTo(way.at(stopsAt))} data-type={message.type}>
-        <Mark {...markOf(token)} height={height} isMissing />
+        <Mark {...markOf(token)} height={height} isMissing={!isVote(token)} />
       </g>
     </g>
   );

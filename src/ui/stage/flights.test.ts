@@ -20,10 +20,14 @@ it('keeps the marks of a message inside the page', () => {
   expect([0, 5, 10].map((now) => placeOf(flight, now).x)).toEqual([50, 200, 350]);
 });
 
-it('gives a stream of small messages one tail for each way, and a dot none', () => {
+it('gives a stream of small messages one tail for each way, and a small vote none', () => {
   const ways = [{}, {}, {}];
-  const stream = Array.from({ length: 60 }, (_, id) => ({ id, way: ways[id % 3], size: 'small' }));
-  const tails = withTails({ large: [], heartbeats: [], crowd: [...stream, { id: 60, way: {}, size: 'dot' }] });
+  const stream = Array.from({ length: 60 }, (_, id) => ({ id, way: ways[id % 3], tokens: [] }));
+  const tails = withTails({
+    large: [],
+    heartbeats: [],
+    crowd: [...stream, { id: 60, way: {}, tokens: [{ detail: {} }] }],
+  });
   expect(tails.map(({ id }) => id).sort()).toEqual([0, 1, 2]);
 });
 

@@ -9,12 +9,13 @@ import type { Token } from '../../engine/kernel/story';
 import { at, lowerBound, slice } from '../../engine/kernel/vector';
 import { positionOf } from '../../engine/kernel/world';
 import type { AnyWorld } from '../../engine/runs/any-trace';
-import { ballotTitle, isVote } from '../../engine/story/ballot-text';
+import { isVote, longLabel } from '../../engine/story/ballot-text';
 import { isHeartbeat } from '../../engine/story/heartbeat';
 import { instantAt, secondAt } from '../../engine/story/reading';
 import type { Telling, Flight as ToldFlight } from '../../engine/story/telling';
 import type { ToldRun } from '../../state/player/story/told-run';
 import type { Measures } from '../layout/measures';
+import { markWidth } from './mark';
 import { pillWidth, type ShownToken, widthOf } from './pill';
 import { type Row, rowOf, type Seat } from './row';
 import { sizes } from './sizes';
@@ -99,7 +100,7 @@ export interface Sky {
 export interface Flights {
   /** The messages of full size, including those that have just arrived. */
   readonly large: readonly Flight[];
-  /** Small marks, and the dots of votes that change nothing. */
+  /** Small marks, such as the votes that change nothing. */
   readonly crowd: readonly Flight[];
   readonly heartbeats: readonly Flight[];
   /** Where a cut stops messages, which then get lost. */
@@ -112,15 +113,14 @@ export function flightsIn(sky: Sky, now: number): Flights {
   const flights = [...unordered(sky.world.agenda)]
     .flatMap((item) => (item.type === 'arrive' ? (flightOf(item, sky) ?? []) : []))
     .sort((a, b) => a.id - b.id);
-  const isBeat = ({ size, tokens }: Flight): boolean => size === 'dot' && tokens[0]?.form !== 'ballot';
   const large = flights.filter(({ size }) => size === 'full');
-  const crowd = flights.filter((flight) => flight.size !== 'full' && !isBeat(flight));
+  const crowd = flights.filter(({ size }) => size === 'small');
   // What the receiver sends at once would cover the message that has just arrived.
   const sinking = sinkingIn(sky, now).filter((one) => !large.some((next) => isCovered(one, next, sky.size)));
   const losses = crowd
     .filter(({ stopsAt }) => stopsAt < 1)
     .map(({ way }) => way.at(way.shareAt(stopOn(way, sky.row, 0).x)));
-  return { large: [...sinking, ...large], crowd, heartbeats: flights.filter(isBeat), losses };
+  return { large: [...sinking, ...large], crowd, heartbeats: flights.filter(({ size }) => size === 'dot'), losses };
 }
 
 /** Null if the sky does not show this packet. */
@@ -174,29 +174,31 @@ const beatOn = (wire: Wire | undefined): Token => ({
 export const beatRadius = (size: number): number => size / 4;
 
 /** In a swarm, the labels and tails of small messages would only cover each other. */
-export const isSwarm = (crowd: readonly Flight[]): boolean => crowd.filter(({ size }) => size === 'small').length > 64;
+export const isSwarm = (crowd: readonly Flight[]): boolean => crowd.length > 64;
 
 /** With more tails of small messages than this, nobody could follow one. */
 const mostTails = 12;
 
-/** The messages that draw a tail. That of the oldest on a way also serves those behind it. */
+/** The messages that draw a tail. That of the oldest on a way also serves those behind it. An election has too many small votes for tails. */
 export function withTails({ large, crowd, heartbeats }: Omit<Flights, 'losses'>): readonly Flight[] {
-  const lesser = [...crowd.filter(({ size }) => size === 'small'), ...heartbeats.filter(({ isOnWire }) => !isOnWire)];
+  const lesser = [
+    ...crowd.filter(({ tokens }) => !tokens[0]?.detail),
+    ...heartbeats.filter(({ isOnWire }) => !isOnWire),
+  ];
   const oldest = new Map(lesser.toReversed().map((flight) => [flight.way, flight]));
   return [...(oldest.size > mostTails || isSwarm(crowd) ? [] : oldest.values()), ...large];
 }
 
 /**
- * A message looks like the block that it will leave behind. On a phone, a block has room only for its label, and a ballot for its
+ * A message looks like the block that it will leave behind. On a phone, a block has room only for its label, and a vote for its
  * short form.
  */
 function shownOn({ kind }: Measures, tokens: readonly Token[], words: Translate): readonly ShownToken[] {
   const isPhone = kind === 'phone';
   return tokens.map((token): ShownToken => {
     const { called, detail } = token;
-    if (detail === undefined) return isPhone || called === undefined ? token : { ...token, label: called };
-    if (isPhone && isVote(token)) return token;
-    return { ...token, halves: [ballotTitle(token), isPhone ? detail.short : words(detail.full)] };
+    if (detail || isVote(token)) return { ...token, longLabel: longLabel(token, words, isPhone) };
+    return isPhone || called === undefined ? token : { ...token, label: called };
   });
 }
 
@@ -212,8 +214,8 @@ export const areaOf = (flight: Flight, now: number, height: number): Area => ({
 function widthAt(flight: Flight, now: number, height: number): number {
   const { size, tokens } = flight;
   if (size === 'full') return shownWidth(tokens, height, hasName(flight, now));
-  if (hasName(flight, now)) return widthOf(tokens, height);
-  return size === 'dot' || tokens[0]?.detail ? height : widthOf(tokens, height);
+  if (size === 'dot') return height;
+  return tokens[0]?.detail && !hasName(flight, now) ? markWidth(tokens[0], height) : widthOf(tokens, height);
 }
 
 /** A message sinks as it has arrived. */
@@ -284,12 +286,14 @@ export function textsOf(
     // A cut stops a message halfway, but one to a dead process flies all the way.
     .filter(({ tokens, lost }) => tokens.length > 0 && !(lost && telling.cuts.length > 0))
     .map(({ id, from, to, sentAt, at: end, tokens, changed }): Candidate => {
-      // Any message gets text if there is room, but an election has too many votes for that.
-      const isIdle = isVote(tokens[0]) && !changed;
+      // Any message gets text if there is room, but an election has too many votes for that. A No is always news.
+      const isIdle = tokens[0]?.form === 'vote' && !changed;
       const isMeant = mentioned.has(id) || (!isIdle && isBetween(telling, from, to, sentAt));
       const weight = (isMeant ? meant : 0) + (isIdle ? 0 : 1 + Number(changed) + Number(tokens[0]?.final));
       const ends = { from: positions.get(from) ?? 0, to: positions.get(to) ?? 0 };
-      return { id, ...ends, sentAt, at: end, tokens, weight, isSingledOut: singled.has(id) };
+      // A question stands still, and none of its votes may cover another.
+      const isDecisive = isVote(tokens[0]) && changed && !inFlight.some((each) => each.id === id);
+      return { id, ...ends, sentAt, at: end, tokens, weight, isDecisive, isSingledOut: singled.has(id) };
     });
   const widthsOf = oncePer((carried: Candidate['tokens']) => {
     const tokens = shownOn(measures, carried, words);

@@ -39,12 +39,12 @@ export function heldIn({ world, row, entry: { story }, wayOf, size }: Sky): read
       if (shown === undefined) continue;
       const way = wayOf(from, to);
       // Every server that looks for a leader writes to all others. So many votes would hide what happens on the other side.
-      if (shown.token.form === 'ballot' && candidates.has(shown.token.label)) continue;
+      if (shown.token.form === 'vote' && candidates.has(shown.token.label)) continue;
       const stopOf = (token: Token): number => stopOn(way, row, markWidth(token, size)).stopsAt;
-      // Next to the cut, a vote with its detail would stop before it has left its card. On a phone, it would cover the votes that fly.
-      const long = row.form === 'stacked' ? shown.token : asShortMark(shown.token);
+      // Next to the cut, a vote with its detail would stop before it has left its card.
+      const long = asShortMark(shown.token);
       const token = way.at(stopOf(long)).y <= row.top - (size * heldScale) / 2 ? long : shown.token;
-      if (token.form === 'ballot') candidates.add(shown.token.label);
+      if (token.form === 'vote') candidates.add(shown.token.label);
       waiting.push({ ...shown, token, way, stopsAt: stopOf(token) });
     }
   return withoutOverlaps(waiting, size * heldScale);

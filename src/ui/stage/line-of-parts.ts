@@ -1,6 +1,7 @@
 import type { Translate } from '../../engine/i18n/translator';
 import type { Sentence } from '../../engine/kernel/describe';
 import { isToken, type Token } from '../../engine/kernel/story';
+import { isVote } from '../../engine/story/ballot-text';
 import { textWidth } from '../../engine/text/text-width';
 import { markWidth } from './mark';
 
@@ -32,6 +33,7 @@ type Part = Sentence | Token;
 /** Words shrink to these shares of their size, but never below `smallestFont`. */
 const scales = [1, 0.93, 0.86, 0.8, 0.74, 0.68, 0.62];
 const smallestFont = 10.5;
+const smallestVote = 17;
 
 /**
  * Lays out the first of these lines that fits, with smaller words if necessary. `was` is the former name on its first mark. Where it
@@ -50,11 +52,21 @@ export function firstFitting(
     .map((scale) => Math.max(sizes.smallestFont ?? smallestFont, sizes.font * scale));
   for (const parts of lines.filter(({ length }) => length > 0))
     for (const former of new Set([was, null]))
-      for (const font of fonts) {
-        const line = lay(parts, former, { ...sizes, font }, words);
+      for (const [i, font] of fonts.entries()) {
+        const line = lay(parts, former, { ...sizes, font, mark: markHeight(parts, sizes, i, room) }, words);
         if (line.width <= room) return line;
       }
   return null;
+}
+
+/** A vote shrinks with the words, so that it keeps its detail. Alone, it shrinks to its room. */
+function markHeight(parts: readonly Part[], { mark }: LineSizes, step: number, room: number): number {
+  const vote = parts.filter(isToken).find(isVote);
+  if (vote === undefined) return mark;
+  const scale = parts.length === 1 ? (room - 0.5) / markWidth(vote, mark) : (scales[step] ?? 1);
+  // A long label gives way to a shorter one before it gets hard to read.
+  const least = vote.label.includes(' ') ? Math.max(smallestVote, mark * 0.74) : 0;
+  return Math.min(mark, Math.max(least, Math.floor(mark * scale)));
 }
 
 export const emptyLine: Line = { font: 0, mark: 0, pieces: [], width: 0 };

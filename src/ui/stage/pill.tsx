@@ -2,13 +2,12 @@ import type { JSX } from 'react';
 import type { Token } from '../../engine/kernel/story';
 import { asShortMark } from '../../engine/story/ballot-text';
 import { textWidth } from '../../engine/text/text-width';
-import { BallotPill, ballotWidths, type Halves } from './ballot-pill';
 import { paintOf } from './era-colour';
 import { eraClass, Mark, markWidth } from './mark';
 
-/** A token in the sky. A ballot has its title and its detail in the reader's language, unless only its short form is shown. */
 export interface ShownToken extends Token {
-  readonly halves?: Halves;
+  /** A vote or a request for votes is a single mark. This is its label where it has room, in the reader's language. */
+  readonly longLabel?: string;
 }
 
 interface TokensProps {
@@ -55,8 +54,7 @@ export const cargoOf = (tokens: readonly Token[]): readonly Token[] =>
 
 /** The name of a message, and behind it the marks that it brings to its receiver. */
 export function Pill({ tokens, height }: TokensProps): JSX.Element {
-  if (tokens[0]?.halves) return <BallotPill token={tokens[0]} halves={tokens[0].halves} height={height} />;
-  if (tokens[0]?.detail) return <Marks tokens={tokens} height={height} />;
+  if (tokens[0]?.longLabel) return <Mark {...markOf(tokens[0])} label={tokens[0].longLabel} height={height} />;
   const { name, font, plate, cargo, width } = layOut({ tokens, height });
   const left = -width / 2;
   const look = tokens[0]?.form === 'no' ? 'token-open' : 'token-filled';
@@ -89,8 +87,7 @@ export function Pill({ tokens, height }: TokensProps): JSX.Element {
 
 export function pillWidth(tokens: readonly ShownToken[], height: number): number {
   const [first] = tokens;
-  if (first?.halves) return ballotWidths(first.halves, height).whole;
-  return first?.detail ? widthOf(tokens, height) : layOut({ tokens, height }).width;
+  return first?.longLabel ? markWidth({ ...first, label: first.longLabel }, height) : layOut({ tokens, height }).width;
 }
 
 interface Layout {

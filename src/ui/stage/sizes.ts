@@ -7,7 +7,7 @@ export interface Sizes {
   readonly words: number;
   readonly kept: number;
   readonly cell: number;
-  /** A ballot on a card. */
+  /** A vote on a card. */
   readonly ballot: number;
   /** A message in the sky. */
   readonly message: number;
@@ -19,8 +19,8 @@ export interface Sizes {
 }
 
 const crowdLooks = (height: number, mostLetters = 99): Pick<Sizes, 'faint' | 'shape'> => ({
-  faint: { height, labelHeight: height + 6.5, mostLetters },
-  shape: { height: 14, labelHeight: height + 6.5, mostLetters: 0 },
+  faint: { height, labelHeight: height + 3, mostLetters },
+  shape: { height: 14, labelHeight: height + 3, mostLetters: 0 },
 });
 
 export const sizes: Readonly<Record<Kind, Sizes>> = {

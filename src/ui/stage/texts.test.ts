@@ -4,7 +4,7 @@ import type { MessageId } from '../../engine/kernel/ids';
 import type { Token } from '../../engine/kernel/story';
 import { areTouching, type Candidate, meant, textsFor } from './texts';
 
-const token: Token = { form: 'ballot', label: 'S4', era: 'vacant', final: true, wave: '' };
+const token: Token = { form: 'vote', label: 'S4', era: 'vacant', final: true, wave: '' };
 const areaAt = ({ from, to, sentAt, at }: Candidate, instant: number) => ({
   ...{ x: from * 100 + ((to - from) * 100 * (instant - sentAt)) / (at - sentAt), y: 0, width: 30, height: 30 },
 });
@@ -25,7 +25,7 @@ const candidates = fc
 
 it.each([
   [true, 'full'],
-  [false, 'dot'],
+  [false, 'small'],
 ])('beside a late message (%s), a vote that changes nothing has the size %s', (isSingledOut, text) => {
   const late: Candidate = { id: 0 as MessageId, from: 0, to: 1, sentAt: 0, at: 100, tokens: [token], weight: meant };
   const idle = { ...late, id: 1 as MessageId, from: 3, to: 4, weight: 0 };
@@ -34,13 +34,27 @@ it.each([
 
 it.each([
   ['entry', false],
-  ['ballot', true],
+  ['vote', true],
 ] as const)('the %s that a sentence is about stays a mark, even if it crosses another', (form, isSingledOut) => {
   const crossing = [0, 1].map((from): Candidate => {
     const tokens = [{ ...token, form }];
     return { id: from as MessageId, from, to: 1 - from, sentAt: 0, at: 100, tokens, weight: meant, isSingledOut };
   });
   expect(crossing.map(({ id }) => textsFor(crossing, areaAt)(id).size)).toEqual(['full', 'small']);
+});
+
+it('up to eight votes that change a card are full, even if they cross', () => {
+  const votes = Array.from({ length: 9 }, (_, id) => ({
+    id,
+    from: id,
+    to: 8 - id,
+    sentAt: 0,
+    at: 50,
+    tokens: [token],
+    weight: 2,
+    isDecisive: true,
+  }));
+  expect(votes.map(({ id }) => textsFor(votes, areaAt)(id).size)).toEqual([...Array(8).fill('full'), 'small']);
 });
 
 describe('messages with text', () => {

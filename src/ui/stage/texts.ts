@@ -14,6 +14,8 @@ export interface Candidate {
   readonly weight: number;
   /** Whether a sentence is about no other message. Then even the messages next to it matter. */
   readonly isSingledOut?: boolean;
+  /** A vote that changes a card or the tally. It keeps its full size even if it passes another. */
+  readonly isDecisive?: boolean;
 }
 
 /** Where the centre of a message is, and half its size. */
@@ -32,8 +34,9 @@ export const isDuring = (interval: Interval | null, now: number): boolean =>
 
 /** How much of a message the sky shows. */
 export interface Text {
+  /** Only a heartbeat is a dot. */
   readonly size: 'dot' | 'small' | 'full';
-  /** When it has room for its name. The dot of a ballot becomes a small label then. */
+  /** When it has room for its name. A small vote shows its detail then. */
   readonly named: Interval | null;
 }
 export const dot: Text = { size: 'dot', named: null };
@@ -45,13 +48,14 @@ export const meant = 4;
 
 /** Readers can follow only a few texts that move. */
 const mostTexts = 5;
+const mostDecisive = 8;
 /** The labels that one flight can meet. This bounds the work in a large election. */
 const mostLabels = 14;
 const samples = 24;
 
 /**
  * Chooses the messages whose marks have text. It decides once for the whole flight, so that nothing flickers. At most
- * five have text at the same time, and never two that touch.
+ * five have text at the same time, and never two that touch. Only decisive votes go beyond that.
  */
 export function textsFor(candidates: readonly Candidate[], areaAt: AreaAt): TextOf {
   const bursts = new Map(burstsOf(candidates).flatMap((burst) => burst.map(({ id }) => [id, burst] as const)));
@@ -84,8 +88,7 @@ function chooseIn(burst: readonly Candidate[], areaAt: AreaAt): ReadonlyMap<Mess
   for (const candidate of burst.filter(({ weight }) => weight >= least).sort((a, b) => b.weight - a.weight)) {
     if (hasRoom(candidate, rivalsOf(candidate, chosen), areaAt)) chosen.push(candidate);
   }
-  const idleVotes = burst.filter(({ weight, tokens }) => weight === 0 && tokens[0]?.form === 'ballot');
-  const texts = new Map(idleVotes.map(({ id }) => [id, dot]));
+  const texts = new Map<MessageId, Text>();
   const shownArea = (one: Candidate, instant: number): Area =>
     areaAt(one, instant, isDuring(texts.get(one.id)?.named ?? null, instant));
   for (const one of chosen) {
@@ -102,7 +105,7 @@ function chooseIn(burst: readonly Candidate[], areaAt: AreaAt): ReadonlyMap<Mess
   return texts;
 }
 
-/** Gives each other ballot a small label for the part of its way on which that covers no text. */
+/** Gives each small vote or ballot its detail for the part of its way on which that covers no text. */
 function labelBallots(
   burst: readonly Candidate[],
   chosen: readonly Candidate[],
@@ -115,7 +118,7 @@ function labelBallots(
     const others = rivalsOf(one, labelled);
     const named =
       others.length >= mostLabels ? null : freePart(one, [...rivalsOf(one, chosen), ...others], texts, areaAt);
-    texts.set(one.id, { size: 'dot', named });
+    texts.set(one.id, { size: 'small', named });
     if (named !== null) labelled.push(one);
   }
 }
@@ -133,7 +136,7 @@ function freePart(
       part !== null && part[0] - step < instant && instant < part[1] + step;
     const area = areaAt(one, instant, false, true);
     return !rivals.some((rival) => {
-      const { size, named } = texts.get(rival.id) ?? dot;
+      const { size, named } = texts.get(rival.id) ?? small;
       const isShown = isNear(size === 'full' ? [rival.sentAt, rival.at] : named);
       return isShown && areTouching(area, areaAt(rival, instant, isNear(named), size !== 'full'));
     });
@@ -158,10 +161,11 @@ const rivalsOf = (candidate: Candidate, chosen: readonly Candidate[]): readonly 
 function hasRoom(candidate: Candidate, rivals: readonly Candidate[], areaAt: AreaAt): boolean {
   // The number of messages in flight is greatest when one of them starts.
   const starts = [candidate, ...rivals].map(({ sentAt }) => Math.max(sentAt, candidate.sentAt));
+  const most = candidate.isDecisive ? mostDecisive : mostTexts;
   const isFull = starts.some(
-    (instant) => rivals.filter(({ sentAt, at }) => sentAt <= instant && at > instant).length >= mostTexts,
+    (instant) => rivals.filter(({ sentAt, at }) => sentAt <= instant && at > instant).length >= most,
   );
-  return !isFull && !rivals.some((rival) => doMeet(candidate, rival, areaAt));
+  return !isFull && (candidate.isDecisive || !rivals.some((rival) => doMeet(candidate, rival, areaAt)));
 }
 
 function doMeet(a: Candidate, b: Candidate, areaAt: AreaAt): boolean {

@@ -99,7 +99,11 @@ function ofAnswer(event: Seen<'answers'>, { nameOf }: Members): readonly Moment[
   const { at, by: id, peer, answer, isPre, own, theirs } = event;
   const position = positionText(own);
   if (answer === 'ignored') return [{ at, id, change: { position } }];
-  const sent = { at: at + latencyMs, id, sent: { to: peer, token: tokenOf(answer === 'cast' ? 'yes' : 'no', '') } };
+  const sent = {
+    at: at + latencyMs,
+    id,
+    sent: { to: peer, token: answer === 'cast' ? tokenOf('vote', 'Yes') : tokenOf('veto', 'No') },
+  };
   if (answer === 'cast')
     return [{ at, id, change: { position, ...(!isPre && becomes('looking', null, nameOf(peer))) } }, sent];
   const isNewer = (own[0] - theirs[0] || own[1] - theirs[1]) > 0;

@@ -108,7 +108,7 @@ function ofVote(vote: Seen<'vote'>, log: Lines, isLed: (at: number) => boolean):
 function ballotOf({ leader, epoch, zxid }: Seen<'vote'>): Token {
   const position = zxidText(zxid);
   const full = epoch === zxid[0] ? say('position', { position }) : say('epochAndPosition', { epoch, position });
-  return { ...tokenOf('ballot', nameOf(leader)), name: 'vote', detail: { full, short: position } };
+  return { ...tokenOf('vote', nameOf(leader)), name: 'vote', detail: { full, short: position } };
 }
 
 function victory(id: string, { winner, rival, decides }: Election): Said {

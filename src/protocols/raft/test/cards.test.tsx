@@ -186,11 +186,11 @@ it.each(['act.request', 'committed'])('spells out only the write that “%s” n
 
 it('shows the vote of a follower until it hears who has won', () => {
   const text = '---\nprotocol: raft\n---\nrun settled';
-  expect(cardsAt(text, 'votes')[3]).toContain('>votes S5<');
-  expect(cardsOf(text, { width: 1440, height: 900 })).not.toContain('>votes S5<');
-  expect(cardsOf(`${text}\nisolate S4\nrestart S4`, { width: 1440, height: 900 })).not.toContain('>votes S5<');
+  expect(cardsAt(text, 'votes')[3]).toMatch(/>votes<.*?token-vote.*?>S5</);
+  expect(cardsOf(text, { width: 1440, height: 900 })).not.toContain('>votes<');
+  expect(cardsOf(`${text}\nisolate S4\nrestart S4`, { width: 1440, height: 900 })).not.toContain('>votes<');
   const died = text.replace('run settled', 'run until S4 sends Vote\ncrash S5\nrun 20ms');
-  expect(cardsOf(died, { width: 1440, height: 900 })).not.toContain('>votes S5<');
+  expect(cardsOf(died, { width: 1440, height: 900 })).not.toContain('>votes<');
 });
 
 it('says that a cut loses messages, because Raft sends datagrams', () => {

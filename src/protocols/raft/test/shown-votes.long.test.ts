@@ -39,7 +39,9 @@ it('the candidate, its voters and the tally show the same votes at every step, a
         (kind) => [...needed, ...later].filter(({ type }) => type === kind).length,
       );
       expect(drawn).toEqual([votes, coming]);
-      expect(others.filter(({ id }) => id === 'raft.story.stance.votes')).toHaveLength(Math.max(0, votes + coming - 1));
+      expect(others.filter(({ id }) => id === 'raft.story.face.votesFor')).toHaveLength(
+        Math.max(0, votes + coming - 1),
+      );
       expect(world.processes.filter((server) => story.place(server, world).era === 'vacant')).toHaveLength(1);
       return votes + coming;
     });

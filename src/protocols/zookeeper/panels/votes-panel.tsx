@@ -83,10 +83,13 @@ function BallotBox({ box, election, before, nameOf }: BallotBoxProps): JSX.Eleme
       <tbody>
         {rows.map(({ voter, ballot: { leader, zxid, peerEpoch, electionEpoch }, supports, change }) => (
           <tr key={voter} className={change === 'same' ? undefined : 'is-changed'}>
-            <th scope="row">{nameOf(voter)}</th>
+            <th scope="row">
+              {nameOf(voter)}
+              {supports && ' ✓'}
+            </th>
             <td>
               <span className="visually-hidden">{nameOf(leader)}</span>
-              <TokenSign token={{ form: 'ballot', label: nameOf(leader), era: 'vacant', final: supports, wave: '' }} />
+              <TokenSign token={{ form: 'vote', label: nameOf(leader), era: 'vacant', final: false, wave: '' }} />
             </td>
             <td>{peerEpoch < 0 ? '–' : peerEpoch}</td>
             <td>

@@ -25,13 +25,13 @@ const worldsOf = ({ trace }: ReturnType<typeof runOf>) =>
 
 function wordsOn(run: ReturnType<typeof runOf>, width: number, now = endOf(run.trace)): string {
   const stage = <PrintedStage {...run} now={now} measures={measure({ width, height: 900 }, false)} />;
-  return renderToStaticMarkup(stage).replace(/(<[^>]*>)+/g, ' ');
+  return renderToStaticMarkup(stage).replace(/(<[^>]*> ?)+/g, ' ');
 }
 
 it.each([
   [1, 1440, 'LOOKING votes S2 zxid 1.2', 'S2: vote S2, zxid 1.2'],
   [2, 1440, 'LOOKING votes S2 epoch 1 · zxid 1.2', 'S2: vote S2, zxid 1.2'],
-  [1, 390, 'LOOKING S2 · 1.2', 'S2: vote S2 zxid 1.2'],
+  [1, 390, 'LOOKING S2 1.2', 'S2: vote S2 zxid 1.2'],
 ])(
   'with S1 in epoch %i and a width of %i, a card and a waiting vote show what is compared',
   (epoch, width, card, queued) => {
@@ -48,10 +48,10 @@ it('a vote on the wire has the zxid of its candidate, whoever sends it', () => {
     new Set(['1 1.2', '2 1.2', '3 1.2']),
   );
   const frames = votes.slice(0, 2).map(({ sentAt, at }) => wordsOn(run, 1440, Math.round((sentAt + at) / 2)));
-  expect(frames.join()).toContain('vote S2 zxid 1.2');
+  expect(frames.map((words) => words.split('LOOKING')[0]).join()).toContain('S2 zxid 1.2');
 });
 
-it('no tally or filled vote names the winner before another server votes for it', () => {
+it('no tally or final vote names the winner before another server votes for it', () => {
   const worlds = worldsOf(runOf('run settled'));
   const adopted = worlds.findIndex(({ processes }) =>
     processes.some((each) => each.id !== 2 && voteOf(each)?.leader === 2),

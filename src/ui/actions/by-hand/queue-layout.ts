@@ -7,6 +7,7 @@ import { messageLabel } from '../../../engine/story/message-label';
 import { textWidth } from '../../../engine/text/text-width';
 import { paintOf } from '../../stage/era-colour';
 import type { Sky } from '../../stage/flights';
+import { lookClass } from '../../stage/mark';
 import { cargoOf } from '../../stage/pill';
 import { middleOf } from '../../stage/row';
 
@@ -29,7 +30,7 @@ export interface Slot extends Look {
 interface Look {
   readonly lines: readonly string[];
   readonly era: Era;
-  readonly isFilled: boolean;
+  readonly className: string;
 }
 
 const gap = 5;
@@ -76,15 +77,18 @@ export function slotsIn(scene: QueueScene): readonly Slot[] {
 const shortened = (line: string, room: number): string =>
   line.length > 2 && textWidth(line, smallestFont, true) > room ? shortened(line.slice(0, -1), room) : line;
 
-const pileOf = ({ length }: readonly Waiting[]): Look => ({ lines: [`+${length}`], era: 'none', isFilled: false });
+const pileOf = ({ length }: readonly Waiting[]): Look => ({
+  lines: [`+${length}`],
+  era: 'none',
+  className: 'token-open',
+});
 
-/** Refusals, heartbeats and votes other than the best are hollow. */
 function lookOf({ from, parcel: { message } }: Waiting, scene: QueueScene, isNarrow: boolean): Look {
   const { world, entry, row, size, words } = scene;
   const tokens = entry.story.tokens(message, world);
   const [first] = tokens;
   const label = messageLabel(entry.portrait, message, world.setup);
-  const sender = nameIn(world, from);
+  const sender = `${first?.form === 'veto' ? '× ' : ''}${nameIn(world, from)}`;
   const room = (row.boxes[0]?.width ?? 0) - (isNarrow ? 4 : size / 2 + 1);
   const fits = (line: string): boolean => textWidth(line, Math.max(13, size / 2), true) <= room;
   const whole = waysToBreak(`${sender}: ${words(label)}`).find((lines) => lines.every(fits));
@@ -94,8 +98,14 @@ function lookOf({ from, parcel: { message } }: Waiting, scene: QueueScene, isNar
   return {
     lines: whole ?? short,
     era: paintOf(first),
-    isFilled: first !== undefined && first.form !== 'no' && (first.final || !isVote(first)),
+    className: classOf(first),
   };
+}
+
+/** A vote has its usual colours. Other refusals and heartbeats are hollow. */
+function classOf(token: Token | undefined): string {
+  if (token === undefined || token.form === 'no') return 'token-open';
+  return isVote(token) ? lookClass(token) : 'token-filled';
 }
 
 /** A text in one line, and then in two. A break at a comma is better than one at a space. */
@@ -107,6 +117,7 @@ function waysToBreak(text: string): readonly (readonly string[])[] {
 /** What the marks of a message add to its name. */
 const briefOf = (tokens: readonly Token[], name: string): string =>
   cargoOf(tokens)
+    .filter((token) => !(isVote(token) && name.toLowerCase().endsWith(token.label.toLowerCase())))
     .map(shortLabel)
     .filter((label) => label.toLowerCase() !== name.toLowerCase())
     .slice(0, 2)

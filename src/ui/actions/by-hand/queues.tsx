@@ -12,14 +12,9 @@ interface QueuesProps {
 /** The messages that wait for the user's choice. */
 export const Queues = ({ slots, button }: QueuesProps): JSX.Element[] =>
   slots.map((slot) => {
-    const { key, lines, era, isFilled, width, height, font } = slot;
+    const { key, lines, era, className, width, height, font } = slot;
     return (
-      <g
-        key={key}
-        className={`queued ${isFilled ? 'token-filled' : 'token-open'} ${eraClass(era)}`}
-        transform={translateTo(slot)}
-        {...button?.(slot)}
-      >
+      <g key={key} className={`queued ${className} ${eraClass(era)}`} transform={translateTo(slot)} {...button?.(slot)}>
         <rect
           className="token-plate"
           x={-width / 2}

@@ -12,7 +12,7 @@ export const laneOf = (...spans: readonly (readonly [number, Partial<Place>])[])
 
 export const votesFor = (label: string, final: boolean): Partial<Place> => ({
   ...{ role: 'looking', era: 'vacant' },
-  stance: [{ form: 'ballot', label, era: 'vacant', final, wave: '' }],
+  stance: [{ form: 'vote', label, era: 'vacant', final, wave: '' }],
 });
 
 export const leadsWith = (...cells: readonly Partial<Cell>[]): Partial<Place> => ({

@@ -23,6 +23,6 @@ function fillOf(place: Place): string {
   if ((role === 'stale' || life === 'unknown') && typeof era === 'number') return `url(#stale-time-${eraName(era)})`;
   if (life === 'unknown') return 'none';
   if (role === 'leads' || role === 'proposes') return eraColour(era);
-  const hasOwnVote = stance.some((part) => isToken(part) && part.form === 'ballot' && !part.final);
+  const hasOwnVote = stance.some((part) => isToken(part) && part.form === 'vote' && !part.final);
   return eraColour(era, role === 'looking' && hasOwnVote ? '-soft' : '-mid');
 }

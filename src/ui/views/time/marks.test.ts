@@ -25,7 +25,7 @@ describe('the marks on the lanes', () => {
   it('show votes, and at the leader when an entry is proposed and committed', () => {
     const marks = placeMarks([leader], scale, layout).toSorted((a, b) => a.at - b.at);
     expect(marks.map(({ at, token }) => `${at} ${token.form} ${token.label} ${token.final}`)).toEqual([
-      '50 ballot S1 true',
+      '50 vote S1 true',
       '250 entry 1.1 false',
       '400 entry 1.1 true',
     ]);

@@ -37,7 +37,7 @@ export function placeMarks(lanes: readonly Lane[], scale: TimeScale, layout: Tim
       const within = (x: number): number => Math.min(Math.max(x, layout.left + width / 2), layout.right - width / 2);
       const own = within(positionOf(scale, mark.at));
       // An entry moves off the cross of a crash, to the side on which it happened. A vote is left out.
-      const cross = mark.token.form === 'ballot' ? undefined : crosses.find((each) => touch(each, own, width));
+      const cross = mark.token.form === 'vote' ? undefined : crosses.find((each) => touch(each, own, width));
       const x = cross ? within(cross.x + (mark.at < cross.at ? -1 : 1) * ((cross.width + width) / 2 + space + 1)) : own;
       if (isFree(x, width)) taken.push({ ...mark, lane: i, x, width });
     }
@@ -62,7 +62,7 @@ const mostImportantFirst = (marks: readonly Mark[]): readonly Mark[] =>
   marks.toSorted((a, b) => Number(b.token.final) - Number(a.token.final) || a.at - b.at);
 
 const markWidth = ({ token }: Mark, { type, bar }: TimeLayout): number =>
-  token.form === 'ballot' ? bar * 1.1 : textWidth(token.label, type.mark) + type.mark * 0.6;
+  token.form === 'vote' ? bar * 1.3 : textWidth(token.label, type.mark) + type.mark * 0.6;
 
 const marksOf = oncePer((lane: Lane): readonly Mark[] => {
   const marks: Mark[] = [];
@@ -98,7 +98,7 @@ function changedIn(place: Place, before: Place | null): readonly Mark['token'][]
 
 const decisionsIn = ({ kept }: Place): readonly Token[] => (kept ?? []).filter(isToken).filter(({ final }) => final);
 
-const voteIn = ({ stance }: Place): Token | undefined => stance.filter(isToken).find(({ form }) => form === 'ballot');
+const voteIn = ({ stance }: Place): Token | undefined => stance.filter(isToken).find(({ form }) => form === 'vote');
 
 function isNews({ slot, label, committed }: Cell, { cells, earlier }: Place): boolean {
   const same = cells.find((cell) => cell.slot === slot && cell.label === label);

@@ -95,5 +95,5 @@ function stanceOf(role: State['role'], other: string | null): Place['stance'] {
   const parts: readonly Sentence[] = [
     role === 'looking' ? shared('stance.votes') : shared('stance.follows', { name: other }),
   ];
-  return role === 'looking' ? [...parts, tokenOf('ballot', other)] : role === 'follows' ? parts : [];
+  return role === 'looking' ? [...parts, tokenOf('vote', other)] : role === 'follows' ? parts : [];
 }

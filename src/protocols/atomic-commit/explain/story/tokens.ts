@@ -1,4 +1,5 @@
 import type { Token } from '../../../../engine/kernel/story';
+import { voteToken } from '../../../shared/story';
 import type { CommitMessage, LocalState } from '../../model/messages';
 import { messageName } from '../label';
 import { decisionToken, precommitToken, say, token } from './parts';
@@ -21,7 +22,7 @@ function tokenOf(message: CommitMessage): Token {
     case 'CanCommit':
       return token('question', 'CanCommit?');
     case 'VOTE':
-      return message.vote === 'YES' ? token('yes', 'Yes') : token('no', 'No');
+      return voteToken(message.vote === 'YES');
     case 'PreCommit':
       return precommitToken;
     case 'ACK':

@@ -1,6 +1,6 @@
 import type { Story, Token } from '../../../../engine/kernel/story';
 import { nameIn } from '../../../../engine/kernel/world';
-import { named } from '../../../shared/story';
+import { named, voteToken } from '../../../shared/story';
 import { firstBalance } from '../../model/commit/protocol';
 import type { CommitMessage, PaxosCommit, Votes } from '../../model/commit/state';
 import { messageName } from '../label';
@@ -72,7 +72,7 @@ function marksOf(message: CommitMessage): readonly Token[] {
     case 'Prepare':
       return [token('question', 'commit?', 'none')];
     case 'Vote':
-      return [message.value === 'prepared' ? token('yes', 'Yes', 'none') : token('no', 'No', 'none')];
+      return [voteToken(message.value === 'prepared')];
     case 'Accepted':
       return reported(message.votes);
     case 'Finish':

@@ -2,6 +2,7 @@ import type { Ring } from '../../../../engine/kernel/ring';
 import type { Face, Place } from '../../../../engine/kernel/story';
 import { nameIn, positionOf, processOf, type World } from '../../../../engine/kernel/world';
 import { ringOf } from '../../../shared/ring';
+import { voteToken } from '../../../shared/story';
 import { isVoter } from '../../model/members';
 import type { Raft } from '../../model/state';
 import { contextOf, membersOf, type Server, stableOf, stateOf } from '../cluster';
@@ -43,13 +44,19 @@ function linesOf(server: Server, { role, stance }: Place, world: World<Raft>): r
   }
   const { leader } = context;
   if (leader === null && isSavingVote(server, world)) return [[say('face.savesVote')], [say('face.savesVote.short')]];
-  if (leader === null) return showsVote(server, world) ? [stance] : [[say('face.waits')], [say('face.waits.short')]];
+  if (leader === null)
+    return showsVote(server, world) ? [voteLine(server, world)] : [[say('face.waits')], [say('face.waits.short')]];
   const link = world.links[positionOf(world, leader)]?.[positionOf(world, server.id)];
   const followed = processOf(world, leader);
   const isSilent = link?.cut || followed?.status !== 'up' || contextOf(followed)?.role.type !== 'leader';
   const named = { leader: nameIn(world, leader) };
   if (counterOn(server, world) !== 'none') return [stance];
   return [[say(isSilent ? 'face.silent' : 'stance.follows', named)], [say('face.of', named)]];
+}
+
+function voteLine(server: Server, world: World<Raft>): Place['stance'] {
+  const { votedFor } = stableOf(server);
+  return votedFor === null ? [] : [say('face.votesFor'), { ...voteToken(true), label: nameIn(world, votedFor) }];
 }
 
 /** A vote leaves only when the disk has it, so no tally has it yet. */

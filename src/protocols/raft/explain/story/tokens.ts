@@ -1,7 +1,7 @@
 import { unreachable } from '../../../../engine/kernel/assert';
 import type { Token } from '../../../../engine/kernel/story';
 import { nameIn, type World } from '../../../../engine/kernel/world';
-import { named } from '../../../shared/story';
+import { named, voteToken } from '../../../shared/story';
 import { sendersTo } from '../../../shared/upcoming';
 import { type Entry, entryAt } from '../../model/log';
 import type { RaftMessage } from '../../model/messages';
@@ -33,8 +33,10 @@ function marksOf(message: RaftMessage, world: World<Raft>): readonly Token[] {
       return [token('ballot', nameIn(world, message.candidate), { era: 'vacant', detail, ...saying('vote') })];
     }
     case 'Vote':
-    case 'PreVoteReply':
-      return [token(message.granted ? 'yes' : 'no', '', { era: 'vacant' })];
+    case 'PreVoteReply': {
+      const { form, label, era } = voteToken(message.granted);
+      return [token(form, message.type === 'Vote' ? label : `${label} (PreVote)`, { era })];
+    }
     case 'AppendEntries': {
       const { entries } = message;
       const committed = entries.length === 0 ? newlyCommitted(message, world) : undefined;

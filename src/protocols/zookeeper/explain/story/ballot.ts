@@ -18,7 +18,7 @@ export function ballotOf({ leader, zxid, peerEpoch: epoch }: Vote, world: World<
       ? { full: say('token.zxid', { zxid: text }), short: text }
       : { full: say('token.epochAndZxid', { epoch, zxid: text }), short: `e${epoch} · ${text}` };
   const final = adoptedCandidate(world) === leader;
-  const ballot: Token = { form: 'ballot', label: nameIn(world, leader), era: 'vacant', final, wave };
+  const ballot: Token = { form: 'vote', label: nameIn(world, leader), era: 'vacant', final, wave };
   // In the paper, a vote names no history.
   return world.setup.config.variant === 'paper' ? ballot : { ...ballot, detail };
 }
