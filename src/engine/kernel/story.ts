@@ -245,6 +245,8 @@ export interface Face {
   readonly look?: 'elected' | 'blocked' | 'committed' | 'aborted';
   /** What the newest entry on its disk does: "A sets /x". Where it has room, it replaces the words of the disk. */
   readonly newestEntry?: Sentence;
+  /** Replaces `kept` of its place, with what only the past can tell. */
+  readonly kept?: Place['stance'];
   /** Only for a process without a disk. Its card then has the height of the others, and its words wrap. */
   readonly footer?: Footer;
 }

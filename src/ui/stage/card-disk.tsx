@@ -30,7 +30,7 @@ export function Disk(props: CardProps): JSX.Element {
   const { line, bottom } = row;
   const isStacked = row.form === 'stacked';
   const { hasTwoLines, scale, height, room } = diskRoom(props);
-  const kept = place.kept ?? [];
+  const kept = props.face.kept ?? place.kept ?? [];
   const sentences =
     (hasTwoLines && !isStacked ? newestEntryIn(room, props) : null) ??
     kept.flatMap((part) => (isToken(part) ? [] : [words(part.id, part.values)]));

@@ -1,10 +1,10 @@
 import type { Sentence } from '../../../engine/kernel/describe';
-import { type Era, type Face, lifeOf, type Place, type Token } from '../../../engine/kernel/story';
+import { type Era, lifeOf, type Place, type Token } from '../../../engine/kernel/story';
 import { last } from '../../../engine/kernel/vector';
 import { isRunning, nameIn, type Process, type Running, type World } from '../../../engine/kernel/world';
 import { placeCache, plainPlace } from '../../shared/story';
 import type { Call, Database, Shop, StepRecord } from '../model/state';
-import { messageName } from './label';
+import { signed } from './ledger';
 import { say, shownRecord, stateOf } from './situation';
 
 const eras: Readonly<Record<Call['type'], Era>> = {
@@ -17,7 +17,7 @@ const eras: Readonly<Record<Call['type'], Era>> = {
 };
 
 /** A call looks like the record that it leaves on the disk of its receiver. */
-const markOf = (type: Call['type'], label: string): Token => ({
+export const markOf = (type: Call['type'], label: string): Token => ({
   form: 'entry',
   label,
   era: eras[type],
@@ -34,9 +34,17 @@ const answerMark = (type: 'OK' | 'No'): Token => ({
 });
 
 export function tokens(message: Shop['message']): readonly Token[] {
-  const mark = 'amount' in message ? markOf(message.type, messageName(message)) : answerMark(message.type);
+  const mark = 'amount' in message ? markOf(message.type, callLabel(message)) : answerMark(message.type);
   return [{ ...mark, wave: `${message.type} ${message.order}` }];
 }
+
+/** With what it asks to add to the available amount. A Confirm spends what is frozen already. */
+function callLabel({ type, amount }: Call): string {
+  return `${type} ${type === 'Confirm' ? amount : signed(type === 'Undo' || type === 'Cancel' ? amount : -amount)}`;
+}
+
+export const recordMark = ({ state, type }: StepRecord): Token =>
+  state === 'refused' ? answerMark('No') : markOf(type, type);
 
 const cached = placeCache<Shop>();
 
@@ -59,14 +67,6 @@ function stanceOf(process: Running<Shop>, record: StepRecord | null): Sentence {
   return record === null ? say('chart.idle') : say(`story.stance.${record.state}`, { amount: record.amount });
 }
 
-export function face(process: Running<Shop>): Face {
-  const title = say(`story.face.${process.kind}`);
-  if (process.kind !== 'order') return { title, era: say('story.kept.free', { free: process.disk.stable.free }) };
-  const status = process.disk.writing === null ? last(process.disk.stable.orders)?.status : undefined;
-  if (status === 'completed') return { title, look: 'committed' };
-  return status === 'cancelled' ? { title, look: 'aborted' } : { title };
-}
-
 /** The newest order, and a mark for each service that must still answer. */
 function orderDisk({ orders, calls }: Database, world: World<Shop>): Place['kept'] {
   const order = last(orders);
@@ -81,8 +81,7 @@ function orderDisk({ orders, calls }: Database, world: World<Shop>): Place['kept
 }
 
 function serviceDisk({ free, frozen }: Database, record: StepRecord | null, { setup }: World<Shop>): Place['kept'] {
-  const marks =
-    record === null ? [] : [record.state === 'refused' ? answerMark('No') : markOf(record.type, record.type)];
+  const marks = record === null ? [] : [recordMark(record)];
   return [
     setup.config.pattern === 'tcc' ? say('story.kept.frozen', { free, frozen }) : say('story.kept.free', { free }),
     ...marks,

@@ -1,8 +1,8 @@
 import type { MessageLabel } from '../../../engine/kernel/annotator';
 import type { Shop } from '../model/state';
 
-/** The beginning of a label. A message in flight has room only for this. */
-export const messageName = (message: Shop['message']): string =>
+/** The beginning of a label. */
+const messageName = (message: Shop['message']): string =>
   'amount' in message ? `${message.type} ${message.amount}` : message.type;
 
 /** An answer names its call. Most runs have only order 1, so a label names only the others. */

@@ -11,7 +11,8 @@ import { ringOf } from '../../shared/ring';
 import { about, alarm, claim, ifDies, news } from '../../shared/story';
 import { type Milestone, orderService, type Shop } from '../model/state';
 import { buttons } from './buttons';
-import { face, place, tokens } from './cards';
+import { place, tokens } from './cards';
+import { face, stoppedFace } from './face';
 import { keySentences } from './key-sentences';
 import { portrait } from './portrait';
 import { remedy } from './remedy';
@@ -24,6 +25,7 @@ export const story: Story<Shop> = {
   keySentences,
   place,
   face,
+  stoppedFace,
   tokens,
   follows: ({ kind }) => (kind === 'order' ? null : orderService),
   ring: (process) => ringOf(process, 'answer', say('story.ring')),
