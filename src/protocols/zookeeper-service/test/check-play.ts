@@ -5,12 +5,13 @@ import { ensembleWorld } from '../explain/story/ensemble-past';
 import { service } from '../model/protocol';
 import { clientsIn } from '../model/servers-only';
 import type { Service } from '../model/state';
+import * as ownKeys from './key-truths';
 import { falseIn } from './properties/truths';
 
 /** Checks a play of ZooKeeper, with or without clients. */
 export const checkPlay: PlayChecker<Service> = (play) =>
   play.trace.protocol.id === service.id
-    ? [...checkServers(play, ensembleWorld), ...checkClients(play)]
+    ? [...checkServers(play, ensembleWorld, ownKeys), ...checkClients(play)]
     : checkServers(play);
 
 /** These speak of a client that has no card. */

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { toArray } from '../../../engine/kernel/vector';
 import { perform } from '../../../engine/scenario/play';
+import { keyScenes, keySentencesOf } from '../../../engine/story/key-scenes';
 import { tell } from '../../../engine/story/telling';
 import { scriptOf } from '../../shared/test/script';
 import { zookeeperEntry } from '../../zookeeper/entries';
@@ -163,7 +164,8 @@ it.each([
   const script = scriptOf(text, [zookeeperEntry, serviceEntry]);
   const { trace } = perform(script);
   const scenes = toArray(tell(trace, script.entry.story).scenes);
-  expect(checkPlay({ trace, scenes })).toEqual([]);
+  const keys = keyScenes(scenes, keySentencesOf(script.entry.story, trace.setup));
+  expect(checkPlay({ trace, scenes, keys })).toEqual([]);
   const said = scenes.flatMap(({ claim }) => [claim.says, claim.because]).filter((each) => each?.id.endsWith(id));
   expect(said.map((each) => each.values)).toContainEqual(expect.objectContaining(values));
 });

@@ -2,11 +2,14 @@ import { worldAfter, worldAt } from '../../../engine/kernel/run';
 import type { Claim } from '../../../engine/kernel/story';
 import { slice, toArray } from '../../../engine/kernel/vector';
 import { nameIn } from '../../../engine/kernel/world';
+import { restingScene } from '../../../engine/story/key-scenes';
+import { falseKeySentences, hiddenSurprises } from '../../shared/test/key-sentences';
 import type { Play } from '../../shared/test/play';
 import { logOf } from '../explain/ensemble';
 import type { Transaction } from '../model/messages';
 import type { ZooKeeper } from '../model/state';
 import { parseZxid, shortZxid } from '../model/zxid';
+import * as ownKeys from './story/key-truths';
 import { safeTruths } from './story/safe-truths';
 import { committedIn, deniedCommits, falseAt, tooLong } from './story/told-run';
 import type { ZooKeeperWorld } from './story/truths';
@@ -14,8 +17,12 @@ import type { ZooKeeperWorld } from './story/truths';
 type ZooKeeperPlay = Play<ZooKeeper>;
 
 /** What the story of a play gets wrong or leaves out. `serversIn` hides the clients of the service. */
-export function checkPlay(play: ZooKeeperPlay, serversIn = (world: ZooKeeperWorld) => world): readonly string[] {
-  const { trace, scenes } = play;
+export function checkPlay(
+  play: ZooKeeperPlay,
+  serversIn = (world: ZooKeeperWorld) => world,
+  { keyTruths, routineIds } = ownKeys,
+): readonly string[] {
+  const { trace, scenes, keys } = play;
   const begun = new Map(scenes.map(({ step, claim }) => [step, claim]));
   const committed = new Set<string>();
   const problems: string[] = [];
@@ -47,8 +54,17 @@ export function checkPlay(play: ZooKeeperPlay, serversIn = (world: ZooKeeperWorl
     for (const zxid of committedIn(serversIn(world))) committed.add(zxid);
     problems.push(...found.map((what) => `step ${step.index}: ${what}`));
   }
-  const atRest = falseIn(world, atRestWith(scenes.at(-1).claim), true).map((what) => `at rest: ${what}`);
-  return [...problems, ...atRest, ...untoldRequests(play), ...unexplainedWinners(play), ...repeatedNews(play)];
+  const atRest = falseIn(world, atRestWith(restingScene(keys.at(-1)).claim), true).map((what) => `at rest: ${what}`);
+  return [
+    ...problems,
+    ...atRest,
+    ...untoldRequests(play),
+    ...unexplainedWinners(play),
+    ...repeatedNews(play),
+    ...falseKeySentences(play, keyTruths),
+    ...hiddenSurprises(play, routineIds),
+    ...keys.flatMap(({ claim }) => tooLong(claim)),
+  ];
 }
 
 /** A follower that began to serve too early for its disk has caught up by then. */

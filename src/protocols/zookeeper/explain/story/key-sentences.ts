@@ -45,11 +45,10 @@ const faults: KeySentences<Kind> = {
   stepsDown: {
     says: line('stepsDown'),
     covers: ['votes'],
-    saysUnusual: naming({ 'left.withClient': line('stepsDownWithClient') }),
+    saysUnusual: naming({ 'left.withClient': line('stepsDownWithClient'), 'left.notFollowed': line('notFollowed') }),
   },
   stranded: {},
   disconnects: {},
-  unanswered: {},
   misled: {},
   givesUp: {},
 };
