@@ -2,15 +2,14 @@ import type { KeySentences } from '../../../../engine/kernel/key-sentences';
 import type { Claim, StorySentence } from '../../../../engine/kernel/story';
 import type { Setup } from '../../../../engine/kernel/world';
 import { sharedKeySentences } from '../../../shared/key-sentences';
-import type { AtomicCommit } from '../../model/state';
+import type { AtomicCommit, CommitConfig } from '../../model/state';
 import type { ClaimKind } from './kinds';
 import { say } from './parts';
 
 type Table = KeySentences<ClaimKind | 'resent'>;
 type OneLine = (claim: Claim) => StorySentence | null;
 
-export const keySentences = ({ config: { variant } }: Setup<AtomicCommit>): Table =>
-  variant === 'book' ? book : variant === 'skeen' ? skeen : twoPhase;
+export const keySentences = ({ config: { variant } }: Setup<AtomicCommit>): Table => tables[variant];
 
 function line(id: string): OneLine {
   return ({ says }) => say(`key.${id}`, says.values);
@@ -82,4 +81,12 @@ const skeen: Table = {
   spreads: {},
   'leads.commit': { says: line('leads.commit'), covers: obeying },
   'leads.abort': { says: line('leads.abort'), covers: obeying },
+};
+
+const tables: Readonly<Record<CommitConfig['variant'], Table>> = {
+  'presumed-nothing': twoPhase,
+  'presumed-abort': twoPhase,
+  'presumed-commit': { ...twoPhase, commit: { says: line('commit.presumed'), covers: ['forgets', ...obeying] } },
+  book,
+  skeen,
 };

@@ -64,6 +64,7 @@ const checks = {
   'key.no.unable': (f) => aborts(f) && toArray(f.requests).some(({ target }) => target === f.named.id),
   'key.precommits': (f) => allSent(f, 'YES'),
   'key.commit': (f) => commits(f) && allSent(f, 'YES') && f.variant.startsWith('presumed'),
+  'key.commit.presumed': (f) => commits(f) && allSent(f, 'YES') && f.variant === 'presumed-commit',
   'key.commit.book': (f) => commits(f) && allSent(f, 'ACK') && f.participants.every((each) => f.has(each, 'redo')),
   'key.commit.skeen': (f) => commits(f) && allSent(f, 'ACK'),
   'key.withoutSome': (f) => commits(f) && isSilent(f, 'ACK'),
@@ -91,9 +92,9 @@ const truths = Object.fromEntries(
 
 const listOf = (text) => text.trim().split(/\s+/);
 const coveredKinds = listOf(`
-  yes yes.book allYes precommitted.book precommitted.skeen told.commit told.abort untouched answered`);
+  yes yes.book allYes precommitted.book precommitted.skeen told.commit told.abort untouched answered forgets`);
 const shortenedKinds = listOf(`
-  idle transfer queued refuse commit withoutSome found foundNothing learnt forgets asks peer takesOver leads.commit leads.abort
+  idle transfer queued refuse commit withoutSome found foundNothing learnt asks peer takesOver leads.commit leads.abort
   timer.commit timer.abort all.commit all.abort dies.undecided returns.inDoubt returns.known returns.free cut heal`);
 const otherReasons = listOf(`
   allYes.book precommits.book precommits.skeen precommitted.asks foundNothing.skeen dies.knew dies.undecided.early

@@ -14,7 +14,7 @@ function linesOf(variant, commands) {
 it.each([
   ['presumed-nothing', ['All said Yes, so C decides to commit.']],
   ['presumed-abort', ['All said Yes, so C decides to commit.']],
-  ['presumed-commit', ['All said Yes, so C decides to commit.', 'C forgets the transfer: no record means commit.']],
+  ['presumed-commit', ['All said Yes, so C commits. It needs no ACK.']],
   ['book', ['All said Yes, so C sends PreCommit.', 'All did the work, so C decides to commit.']],
   ['skeen', ['All said Yes, so C sends PreCommit.', 'All got PreCommit, so C decides to commit.']],
 ])('%s plays a transfer with its own reason for the commit', (variant, lines) => {
@@ -35,6 +35,7 @@ it.each([
   ['presumed-nothing', 'isolate C; C transfer 10', 'Three votes did not come in time, so C aborts.'],
   ['presumed-commit', `${voted}; crash C; start C`, 'C is back, finds no decision, and aborts.'],
   ['presumed-abort', `${voted}; crash C; start C`, 'C has forgotten the transfer, so it answered abort.'],
+  ['presumed-abort', 'P3 refuse; C transfer 10', 'C forgets the transfer: no record means abort.'],
   ['book', 'P3 fail; C transfer 10', 'P3 refused PreCommit, so C decides to abort.'],
   ['book', `${precommitted}; crash P3`, 'No ACK from P3 came in time, so C aborts.'],
   ['book', `${voted}; crash C`, 'P1 times out without PreCommit, so it aborts.'],
