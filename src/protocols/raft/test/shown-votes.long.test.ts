@@ -8,6 +8,7 @@ import { tell } from '../../../engine/story/telling';
 import { playerOf, stillClock } from '../../../state/player/player-fixture';
 import { cardsAfter } from '../../../ui/stage/cards-fixture';
 import { eraName, paintOf } from '../../../ui/stage/era-colour';
+import { lookClass } from '../../../ui/stage/mark';
 import { placesOf, shownTally } from '../../../ui/stage/places-of';
 import { raftEntry } from '../entries';
 import { stateOf } from '../explain/cluster';
@@ -114,4 +115,10 @@ it('the votes of the winner stay until its first entry has an ACK', () => {
   expect(shownAfter('')).toEqual({ title: 'Votes for S1', enough: true, who: [1, 3, 5] });
   expect(shownAfter('run until S3 sends Appended')?.title).toBe('ACKs for a term-1 entry');
   expect(shownAfter('run settled')).toBeNull();
+});
+
+it('the answers to a candidate look like votes, and its request does not', () => {
+  const trace = traceOf(campaign('servers: 3\ndisks: {S2: {log: [1]}}', 'run until leaderElected'));
+  const looks = toArray(tell(trace, story).flights).map(({ tokens: [token] }) => `${token.name} ${lookClass(token)}`);
+  expect(new Set(looks)).toEqual(new Set(['RequestVote token-open', 'Vote: no token-veto', 'Vote: yes token-vote']));
 });

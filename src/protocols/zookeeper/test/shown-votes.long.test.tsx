@@ -5,7 +5,7 @@ import { inFlight } from '../../../engine/kernel/intervene';
 import { worldAt } from '../../../engine/kernel/run';
 import { isToken } from '../../../engine/kernel/story';
 import { toArray } from '../../../engine/kernel/vector';
-import { endOf } from '../../../engine/runs/timeline';
+import { endOf, stepAt } from '../../../engine/runs/timeline';
 import { handoutInput } from '../../../features/share/pictures/picture-fixture';
 import { playerOf } from '../../../state/player/player-fixture';
 import { measure } from '../../../ui/layout/measures';
@@ -91,4 +91,18 @@ it('the tally counts the write that the reason names', () => {
   const run = runOf('run settled\nisolate S2\nS2 create /a\nrun 5ms\nS2 create /b\nrun 5ms');
   const words = renderToStaticMarkup(<PrintedStage {...run} now={endOf(run.trace)} hasClaim />);
   expect(words.match(/Write [\d.]+ needs|ACKs for [\d.]+/g)).toEqual(['Write 2.2 needs', 'ACKs for 2.2']);
+});
+
+it.each([1440, 390])('at a width of %i, every vote in flight and on a card is the pill, with a name', (width) => {
+  const run = runOf('run settled');
+  const votes = toArray(run.run.telling.flights).filter(({ tokens }) => tokens[0]?.form === 'vote');
+  const now = votes[0].at - 1;
+  const { length: flying } = inFlight(worldAt(run.trace, stepAt(run.trace, now))).filter(
+    ({ parcel }) => parcel.message?.type === 'NOTIFICATION',
+  );
+  const markup = renderToStaticMarkup(
+    <PrintedStage {...run} now={now} measures={measure({ width, height: 900 }, false)} />,
+  );
+  expect(flying).toBeGreaterThan(1);
+  expect(markup.match(/"token-vote [^>]*><rect[^>]*><\/rect><text[^>]*>S\d/g)).toHaveLength(flying + 3);
 });
