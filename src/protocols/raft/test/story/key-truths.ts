@@ -1,7 +1,7 @@
 import { toArray } from '../../../../engine/kernel/vector';
 import { falseKeySentences, hiddenSurprises, type KeyTruth } from '../../../shared/test/key-sentences';
 import { type Play, pastAt } from '../../../shared/test/play';
-import { lastIndex, termAt } from '../../model/log';
+import { lastIndex, lastPosition, termAt } from '../../model/log';
 import type { Raft } from '../../model/state';
 import {
   areEnoughUp,
@@ -14,7 +14,6 @@ import {
   reachesEnough,
   stateOf,
   suffices,
-  upToDateVoters,
   upVoters,
 } from './observed';
 
@@ -96,8 +95,10 @@ const truths: Readonly<Record<string, KeyTruth<Raft>>> = {
     firstIn(past, 'leaderElected', values.old) !== named(past.head.world, values.name).id,
   'claim.votes': ({ head: { world } }, { last, name }) =>
     named(world, last).disk.stable.votedFor === named(world, name).id,
-  'key.refuses': ({ head: { world } }, { voter, name }) =>
-    !upToDateVoters(world, named(world, name)).includes(named(world, voter).id),
+  'key.refuses': atEvent(({ head: { world } }, { voter, term, index }) => {
+    const end = lastPosition(logOf(world, voter));
+    return end.term === term ? end.index > Number(index) : end.term > Number(term);
+  }),
   'key.ignores': ({ head }) => hasLeader(head.world),
   'key.givesUp': hasYielded,
   'key.outdated': hasYielded,
