@@ -209,12 +209,12 @@ describe('the story of a Raft run', () => {
   });
 
   it.each([
-    ['isolate leader\nS5 set x 1', 'noMajority', { name: 'S5' }],
-    ['crash leader\nS1 set x 1', 'namesLeader', { leader: 'S5', state: 'down' }],
-    ['S1 set x 1', 'namesLeader', { leader: 'S5', state: 'up' }],
-  ])('says what a client can expect: %s', (commands, id, values) => {
+    ['isolate leader\nS5 set x 1', 'noMajority', { name: 'S5' }, true],
+    ['crash leader\nS1 set x 1', 'namesLeader', { leader: 'S5', state: 'down' }, undefined],
+    ['S1 set x 1', 'namesLeader', { leader: 'S5', state: 'up' }, undefined],
+  ])('says what a client can expect: %s', (commands, id, values, isUnusual) => {
     const [said] = story.claims(runOf(`---\nprotocol: raft\n---\nrun settled\n${commands}`));
-    expect(said?.because).toEqual({ id: `raft.story.because.${id}`, values });
+    expect(said?.because).toEqual({ id: `raft.story.because.${id}`, values, isUnusual });
   });
 
   it.each([
