@@ -34,7 +34,9 @@ export function SizeButtons(): JSX.Element | null {
   return (
     <div className="header-size">
       {button('fewer', '−', nextSize(size.count, -1))}
-      <span data-testid="size">{t('story.size.count', { ...size })}</span>
+      <span data-testid="size" data-count={size.count}>
+        {t('story.size.count', { ...size })}
+      </span>
       {button('more', '+', nextSize(size.count, 1))}
     </div>
   );
