@@ -56,7 +56,9 @@ const faults: KeySentences<Kind> = {
 /** The actor of `counted` is the server that counts. */
 const candidateOf = ({ says: { values } }: Claim): string => String(values.leader ?? values.name);
 
-const byLargerId: OneLine = (claim) => say('line.largerId', { name: candidateOf(claim) });
+/** A candidate that counts for itself can have votes that no server holds any longer. */
+const byLargerId: OneLine = (claim) =>
+  claim.says.values.who === 'self' ? null : say('line.largerId', { name: candidateOf(claim) });
 
 /** The rows of a contest. */
 const criteria = ['epoch', 'zxid', 'id'] as const;
