@@ -71,11 +71,12 @@ test('after an act, the verbs and the offer to undo it cover no messages', async
   await expect(page.getByTestId('verbs')).toBeHidden();
 });
 
-test('a line shows why a vote wins', async ({ page }) => {
+test('a callout shows why a vote wins', async ({ page }) => {
   await page.goto('/#scenario=main-job&step=0');
   await expect(claim(page)).toContainText('none of them leads yet');
   await page.getByRole('button', { name: 'Next sentence' }).tap();
-  await expect(page.getByTestId('story').getByTestId('contest')).toBeVisible();
+  await expect(page.getByTestId('story').getByTestId('cause')).toHaveAccessibleName(/id \d > \d/);
+  await expect(page.getByTestId('cause')).toBeInViewport({ ratio: 1 });
 });
 
 test.describe('the story', () => {

@@ -1,8 +1,6 @@
 import type { Sentence } from './describe';
 
 export interface Contest {
-  /** By default, it says that the winner beats the loser. */
-  readonly heading?: Sentence;
   readonly winner: string;
   readonly loser: string;
   /** The first row that differs decides. */

@@ -1,4 +1,5 @@
 import type { Buttons } from './buttons';
+import type { Cause } from './cause';
 import type { Contest } from './contest';
 import type { Finding, Question, Sentence, Subject } from './describe';
 import type { Instant, ProcessId, StepIndex } from './ids';
@@ -36,8 +37,6 @@ export interface Story<P extends ProtocolTypes> {
   fields?(message: P['message'], setup: Setup<P>): Facts;
   /** What the processes are counting, the oldest first. */
   tallies(world: World<P>): readonly Tally[];
-  /** Why the best vote wins, from the moment that it spreads until the election ends. */
-  contest?(world: World<P>): Contest | null;
   /** The terms that any claim of this protocol can use. */
   readonly terms?: readonly Term[];
   /** The present period, for the time line: "epoch 1", "cannot write". */
@@ -131,6 +130,7 @@ export interface Claim<Kind extends string = string> {
   readonly next: Question | WhatIf | null;
   /** Why one vote or log beats another, row by row. */
   readonly contest: Contest | null;
+  readonly cause?: Cause | undefined;
   /** Whether it teaches the point of a run. A handout shows such claims first. */
   readonly isKey: boolean;
   /** Explains the terms in this claim. A handout lists them. */

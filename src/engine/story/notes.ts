@@ -57,6 +57,7 @@ function sceneOf({ at, step, text: whole, ...pointer }: SaidNote, { claim, step:
     ...own,
     entries,
     contest: null,
+    cause: since === step ? claim.cause : undefined,
     countedSlot: undefined,
     finishedTally: undefined,
   };

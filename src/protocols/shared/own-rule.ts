@@ -50,7 +50,6 @@ export function withOwnRules<P extends ProtocolTypes>({ story, portrait }: Telle
     story: {
       ...labelled,
       claims: (past) => (past.setup.code ? claimsWithCode(past, labelled, own, tell) : story.claims(past)),
-      contest: (world) => (world.setup.code ? null : (story.contest?.(world) ?? null)),
       tallies: (world) => (world.setup.code && own.rules[world.setup.code.rule]?.counts ? [] : story.tallies(world)),
     },
   };
@@ -71,7 +70,7 @@ function claimsWithCode<P extends ProtocolTypes>(
     .filter(({ kind }) => !dropped.includes(kind))
     .map((each) => {
       const because = each.tone === 'broken' ? (blamed ?? null) : null;
-      return { ...each, because, contest: null, next: null, terms: [] };
+      return { ...each, because, contest: null, cause: undefined, next: null, terms: [] };
     });
   const step = last(past.steps);
   const call = step && differingIn(step).find((each) => isFirstOfItsInput(each, past));

@@ -1,10 +1,8 @@
 import type { JSX, ReactNode } from 'react';
 import { useWords } from '../../engine/i18n/use-words';
-import type { Contest } from '../../engine/kernel/contest';
 import type { Tally } from '../../engine/kernel/story';
 import { worldAtPlayhead } from '../../engine/runs/selectors';
 import { usePlayer } from '../../state/player/use-player';
-import { ContestLine } from './contest-line';
 import { EndNote } from './end-note';
 import { KeyButton } from './help';
 import { QuorumMarks } from './quorum-marks';
@@ -17,7 +15,6 @@ interface QuorumRowProps {
   readonly more?: number;
   /** Shown at the right end. */
   readonly next: ReactNode;
-  readonly contest?: Contest | null;
   /** Whether to say that the run ends here. */
   readonly isOver?: boolean;
   /** The reason of the claim. The row does not repeat it. */
@@ -28,7 +25,7 @@ interface QuorumRowProps {
 
 /** The line below the cards: who counts already, one message, and the key. */
 export function QuorumRow(props: QuorumRowProps): JSX.Element {
-  const { tally, more = 0, next, contest = null, isOver = false, reason, answer = '' } = props;
+  const { tally, more = 0, next, isOver = false, reason, answer = '' } = props;
   const t = useWords();
   const world = usePlayer(worldAtPlayhead);
   const note = useQuorumNote(tally, world);
@@ -51,7 +48,6 @@ export function QuorumRow(props: QuorumRowProps): JSX.Element {
         {answer === '' ? (
           <div className="story-note">
             <EndNote isOver={isOver} tallyNote={note === reason ? '' : note} />
-            {contest && <ContestLine contest={contest} />}
           </div>
         ) : (
           <p className="story-answer">{answer}</p>

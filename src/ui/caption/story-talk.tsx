@@ -15,7 +15,6 @@ import { shownTally } from '../stage/places-of';
 import { sayingBeside } from '../stage/saying';
 import { useAsked } from './asking';
 import { Caption } from './caption';
-import { shownContest } from './contest-line';
 import { useClockNote } from './end-note';
 import { type Help, HelpBox, HelpContext } from './help';
 import { MarksKey } from './marks-key';
@@ -112,10 +111,8 @@ function Told({ scene, headline, tally, more, terms }: ToldProps): JSX.Element {
   const measures = useStoryMeasures();
   const { boxes, fonts } = useLayout();
   const hasQuorumLine = boxes.quorum.height > 0;
-  // A compact stage is too narrow for anything beside the reason, and for the contest beside the tally.
+  // A compact stage is too narrow for anything beside the reason.
   const isWide = hasQuorumLine && measures.kind !== 'compact';
-  const story = usePlayer(({ entry }) => entry.story);
-  const world = usePlayer(worldAtPlayhead);
   const isOver = useIsAtRest();
   const summary = useSummary();
   const isSummed = summary !== '';
@@ -149,7 +146,6 @@ function Told({ scene, headline, tally, more, terms }: ToldProps): JSX.Element {
         <QuorumRow
           tally={tally}
           more={more}
-          contest={isWide ? shownContest(story, world, scene) : null}
           next={!isWide && (end || onward)}
           isOver={isOver && !isSummed}
           reason={reason}

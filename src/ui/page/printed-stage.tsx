@@ -13,18 +13,19 @@ import { textWidth } from '../../engine/text/text-width';
 import { sceneAt, type ToldRun } from '../../state/player/story/told-run';
 import { slotsIn } from '../actions/by-hand/queue-layout';
 import { Queues } from '../actions/by-hand/queues';
-import { PrintedContest, shownContest } from '../caption/contest-line';
 import { QuorumMarks } from '../caption/quorum-marks';
 import { pageSizes } from '../layout/designs';
 import { bottomOf, layoutOf } from '../layout/layout-of';
 import type { Measures } from '../layout/measures';
 import { stageParts } from '../layout/parts';
+import { clearOfCause } from '../stage/clear-of-cause';
 import { type CrowdLook, crowdMark } from '../stage/crowd';
 import { Cuts } from '../stage/cuts';
 import { type Flight, flightsIn, hasName, isSwarm, placeOf, textsOf } from '../stage/flights';
 import { heldIn } from '../stage/held';
 import { Mark, markWidth } from '../stage/mark';
 import { LabelledWays, Messages, Tails } from '../stage/messages';
+import { usePlacedCause } from '../stage/place-cause';
 import { placesIn } from '../stage/places-in';
 import { shownTally } from '../stage/places-of';
 import { RulesOffBanner, useBannerInSky } from '../stage/rules-off';
@@ -58,7 +59,6 @@ const border = 2;
 const claimTop = boxes.claim.top - 24;
 /** From the baseline of a text to the part below it. */
 const descent = 11;
-const contestWidth = 24 * fonts.row;
 const foot = boxes.quorum.height + 6;
 
 /** The cards and the messages at one instant, without anything to click. */
@@ -96,16 +96,20 @@ export function PrintedStage({
     size: sizes.message,
   };
   const { large: all, crowd, heartbeats, losses } = flightsIn(sky, now);
+  const scene = at(run.telling.scenes, sceneAt(run, step));
+  const cause = usePlacedCause(scene?.claim.cause, { world, row, places, sizes, story, trace, measures: below });
   // On paper, a message that sinks behind its card would stay half hidden.
-  const large = all.filter((flight) => hasClaim || now <= flight.at);
+  const flying = all.filter((flight) => now <= flight.at);
+  const large = hasClaim ? all : clearOfCause(flying, cause, now, sizes.message);
   const slots = slotsIn(sky);
   const held = heldIn(sky);
   const { width, margin } = measures;
-  const scene = at(run.telling.scenes, sceneAt(run, step));
-  const contest = shownContest(story, world, scene);
   // An empty sky would only cost paper. But pictures side by side must have the same height.
   const isLow =
-    measures === projector && [wires, large, crowd, heartbeats, slots].flat().length === 0 && !hasCutLink(world);
+    measures === projector &&
+    cause === null &&
+    [wires, large, crowd, heartbeats, slots].flat().length === 0 &&
+    !hasCutLink(world);
   const top = isLow ? row.top - 2 * sizes.pad - banner.height : skyTop - 6;
   return (
     <svg
@@ -123,11 +127,8 @@ export function PrintedStage({
           tally={shownTally(story.tallies(world), scene?.claim).tally}
           world={world}
           top={row.bottom + 10}
-          end={width - margin - (contest ? contestWidth : 0)}
+          end={width - margin}
         />
-      )}
-      {hasClaim && contest && (
-        <PrintedContest contest={contest} x={width - margin} y={row.bottom + 45} size={fonts.row} />
       )}
       <RulesOffBanner banner={banner} top={hasClaim ? skyTop : top} />
       <Wires {...sky} />
@@ -137,7 +138,11 @@ export function PrintedStage({
       <Messages large={large} heartbeats={heartbeats} now={now} isStill size={sizes.message} />
       <Queues slots={slots} />
       <Cuts {...{ held, losses, sky }} />
-      <StillCards story={story} {...{ world, row, places, sizes, markedDisk, trace, now }} lanes={run.telling.lanes} />
+      <StillCards
+        story={story}
+        {...{ world, row, places, sizes, markedDisk, trace, now, cause }}
+        lanes={run.telling.lanes}
+      />
     </svg>
   );
 }

@@ -10,8 +10,10 @@ import { SkyHand } from '../actions/menu/sky-hand';
 import { useReducedMotion } from '../hooks/reduced-motion';
 import { late } from '../late/late';
 import type { Measures } from '../layout/measures';
+import { clearOfCause } from '../stage/clear-of-cause';
 import { flightsIn, isSwarm, textsOf } from '../stage/flights';
 import { LabelledWays, Messages, Tails } from '../stage/messages';
+import type { PlacedCause } from '../stage/place-cause';
 import type { Row, Seat } from '../stage/row';
 import type { Sizes } from '../stage/sizes';
 import { shownInstant, useFlight } from '../stage/use-flight';
@@ -32,10 +34,22 @@ interface SkyProps {
   readonly sizes: Sizes;
   readonly measures: Measures;
   readonly inFlight: readonly Flight[] | undefined;
+  readonly cause: PlacedCause | null;
 }
 
 /** The wires, the messages in flight, and those that wait at a cut. */
-export function Sky({ world, run, row, seats, places, chosen, sizes, measures, inFlight }: SkyProps): JSX.Element {
+export function Sky({
+  world,
+  run,
+  row,
+  seats,
+  places,
+  chosen,
+  sizes,
+  measures,
+  inFlight,
+  cause,
+}: SkyProps): JSX.Element {
   const words = useWords();
   const entry = usePlayer((state) => state.entry);
   const state = usePlayerStore().getState();
@@ -44,7 +58,9 @@ export function Sky({ world, run, row, seats, places, chosen, sizes, measures, i
   const textOf = useMemo(() => textsOf(run, seats, measures, words, inFlight), [run, seats, measures, words, inFlight]);
   const wires = wiresIn({ world, chosen }, entry.story, places);
   const sky = { world, run, row, entry, wires, chosen, wayOf, textOf, measures, words, size: sizes.message };
-  const { large, crowd: faint, heartbeats, losses } = flightsIn(sky, now);
+  const { large: flying, crowd: faint, heartbeats, losses } = flightsIn(sky, now);
+  const isStill = usePlayer(({ isPlaying }) => !isPlaying && cause !== null);
+  const large = isStill ? clearOfCause(flying, cause, now, sizes.message) : flying;
   // While a speaker explains a sentence, a swarm of other messages would hide its own. Nobody can read them from afar.
   const isExplained = usePlayer(({ isPlaying }) => !isPlaying && measures.kind === 'projector');
   const crowd = isExplained && row.form !== 'column' && faint.length > 6 ? [] : faint;

@@ -1,11 +1,14 @@
 import { type JSX, useEffect, useState } from 'react';
 import { positionOf } from '../../engine/kernel/world';
+import { currentTrace } from '../../engine/runs/selectors';
 import type { Flight } from '../../engine/story/telling';
+import { stagePosition } from '../../state/player/position';
 import { useCluster, usePlayer, usePlayerStore } from '../../state/player/use-player';
 import { VerbBar } from '../actions/menu/verb-bar';
 import { late } from '../late/late';
-import { useStoryMeasures, useToldRun } from '../layout/use-story';
+import { useHeadlineScene, useStoryMeasures, useToldRun } from '../layout/use-story';
 import { Cards } from '../stage/cards';
+import { usePlacedCause } from '../stage/place-cause';
 import { placesIn } from '../stage/places-in';
 import { RulesOffLayer, useBannerInSky, usePlayedRules } from '../stage/rules-off';
 import { sizes as allSizes } from '../stage/sizes';
@@ -56,6 +59,9 @@ export function StoryStage({ isNumbered = false, markedDisk, inFlight, settingsO
   const places = placesIn(world, story, measures);
   const { row, seats } = useRow(world, places, run.telling.lanes, measures);
   const rulesOff = useBannerInSky({ ...usePlayedRules(), settingsOff }, measures, row.top);
+  const trace = currentTrace(stagePosition(player.getState()));
+  const stage = { world, row, places, sizes, story, trace, measures: rulesOff.below };
+  const cause = usePlacedCause(useHeadlineScene()?.claim.cause, stage);
   // A picture that is rendered to text needs no hands.
   const [isLive, setLive] = useState(false);
   useEffect(() => setLive(true), []);
@@ -67,13 +73,13 @@ export function StoryStage({ isNumbered = false, markedDisk, inFlight, settingsO
     <>
       <RulesOffLayer {...rulesOff} />
       <Sky
-        {...{ world, run, row, seats, places, sizes }}
+        {...{ world, run, row, seats, places, sizes, cause }}
         chosen={position}
         inFlight={inFlight}
         measures={rulesOff.below}
       />
       <Cards
-        {...{ world, run, row, places, sizes, measures, hasActed }}
+        {...{ world, run, row, places, sizes, measures, hasActed, cause }}
         chosen={box ?? null}
         isNumbered={isNumbered}
         markedDisk={markedDisk}

@@ -100,7 +100,7 @@ function titleWithEra(
 }
 
 /** The forms of a line with the detail of its vote, the longest first. */
-function withDetail(parts: Parts, words: Translate): readonly Parts[] {
+export function withDetail(parts: Parts, words: Translate): readonly Parts[] {
   const vote = parts.find(isToken);
   if (vote?.detail === undefined) return [parts];
   const long = { ...vote, label: longLabel(vote, words) };
@@ -181,7 +181,7 @@ const Rows = ({ rows, xOf, y, pitch }: RowsProps): JSX.Element[] =>
   rows.map((line, i) => <Pieces key={i} line={line} x={xOf(line)} y={y + i * pitch} />);
 
 /** The sign of an outcome says the same as its mark. */
-const marksOf = ({ place, face }: CardProps): readonly Token[] =>
+export const marksOf = ({ place, face }: CardProps): readonly Token[] =>
   isDown(place) || face.look === 'committed' || face.look === 'aborted' ? [] : place.stance.filter(isToken);
 
 /** What the line below the role can say, the best first. An entry stands here until the disk has it. */
@@ -196,7 +196,7 @@ function linesOf(props: CardProps): readonly Parts[] {
   return [...unsaved, unsaved.at(-1)?.slice(-1) ?? [], ...own, marks, marks.slice(0, 1), own.at(-1)?.slice(0, 1) ?? []];
 }
 
-function signOf({ place: { life, role }, face: { look } }: CardProps): string | null {
+export function signOf({ place: { life, role }, face: { look } }: CardProps): string | null {
   if (life !== 'up') return life === 'paused' ? pauseBars : null;
   if (look === 'committed') return checkMark;
   if (look === 'aborted') return crossMark;

@@ -18,7 +18,9 @@ import { alignedLogs } from './aligned-logs';
 import { voteBefore } from './before';
 import { Card } from './card';
 import { useRunningFooters } from './card-footer';
+import { CauseBox } from './cause-box';
 import { describeCard, withRing } from './describe-card';
+import type { PlacedCause } from './place-cause';
 import { useRings, useRunningRings } from './ring';
 import type { Box, Row } from './row';
 import type { Sizes } from './sizes';
@@ -37,6 +39,7 @@ export interface CardsProps {
   readonly measures: Measures;
   readonly chosen: Box | null;
   readonly hasActed: boolean;
+  readonly cause: PlacedCause | null;
 }
 
 /** All processes. A click, Enter or the space bar chooses one. */
@@ -51,6 +54,7 @@ export function Cards({
   hasActed,
   isNumbered,
   markedDisk,
+  cause,
 }: CardsProps): JSX.Element {
   const words = useWords();
   const player = usePlayerStore();
@@ -113,10 +117,11 @@ export function Cards({
       {row.boxes.map((box, i) => {
         const place = places[i] as Place;
         const before = voteBefore(run.telling.lanes[i], place, world.now);
+        const heading = cause?.process === box.id ? cause.heading : null;
         return (
           <g key={box.id} {...card(i)}>
             <Card
-              {...{ box, row, sizes, place, before, words, now }}
+              {...{ box, row, sizes, place, before, words, now, heading }}
               log={logs?.[i] ?? null}
               face={faces[i] as Face}
               ring={rings[i] ?? null}
@@ -127,13 +132,14 @@ export function Cards({
             {box.id === chosen?.id && (
               <Outline
                 box={box}
-                top={row.top}
+                top={row.top - (heading?.rise ?? 0)}
                 bottom={place.kept === null && !faces[i]?.footer ? row.foot : row.bottom}
               />
             )}
           </g>
         );
       })}
+      {cause && <CauseBox cause={cause} />}
     </svg>
   );
 }

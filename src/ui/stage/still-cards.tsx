@@ -11,10 +11,13 @@ import { alignedLogs } from './aligned-logs';
 import { voteBefore } from './before';
 import { Card } from './card';
 import type { CardsProps } from './cards';
+import { CauseBox } from './cause-box';
+import type { PlacedCause } from './place-cause';
 import { useRings } from './ring';
 
 interface StillProps extends Pick<CardsProps, 'world' | 'row' | 'places' | 'sizes'> {
   readonly markedDisk?: number | undefined;
+  readonly cause?: PlacedCause | null;
   readonly trace: AnyTrace;
   readonly story: Story<ProtocolTypes>;
   readonly now: Instant;
@@ -23,7 +26,7 @@ interface StillProps extends Pick<CardsProps, 'world' | 'row' | 'places' | 'size
 }
 
 /** All processes at one instant, without anything to click. */
-export function StillCards({ story, lanes, ...props }: StillProps): JSX.Element {
+export function StillCards({ story, lanes, cause, ...props }: StillProps): JSX.Element {
   const words = useWords();
   const { world, row, places, sizes, now } = props;
   const faces = facesIn(world, story, props.trace);
@@ -42,10 +45,12 @@ export function StillCards({ story, lanes, ...props }: StillProps): JSX.Element 
             face={faces[i] as Face}
             ring={rings[i] ?? null}
             markedDisk={props.markedDisk}
+            heading={cause?.process === box.id ? cause.heading : null}
             name={nameIn(world, box.id)}
           />
         );
       })}
+      {cause && <CauseBox cause={cause} />}
     </>
   );
 }

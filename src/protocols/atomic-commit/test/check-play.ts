@@ -6,6 +6,7 @@ import { restingScene } from '../../../engine/story/key-scenes';
 import type { PlayChecker } from '../../shared/test/play';
 import { contextOf, isInDoubt, stableOf } from '../model/processes';
 import type { AtomicCommit } from '../model/state';
+import { checkCauses } from './check-causes';
 import { checkKeySentences } from './story/check-key-sentences';
 import { evidence, isTrue, transaction } from './story/evidence';
 import { isReasonTrue } from './story/reasons';
@@ -18,6 +19,7 @@ export const checkPlay: PlayChecker<AtomicCommit> = ({ trace, scenes, keys }) =>
   ...falseIn(trace, scenes.at(-1).claim, 'at rest'),
   ...falseIn(trace, restingScene(keys.at(-1)).claim, 'after playing'),
   ...checkKeySentences({ trace, scenes, keys }),
+  ...checkCauses({ trace, scenes }),
   ...untoldTransfers(trace, scenes),
   ...untoldDoubt(trace, scenes.at(-1).claim),
 ];

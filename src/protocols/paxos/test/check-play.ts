@@ -5,6 +5,7 @@ import { type PlayChecker, pastAt, repeatedHeadlines, untoldLosses } from '../..
 import { story as commitStory } from '../explain/commit/story';
 import { story as fastStory } from '../explain/fast/story';
 import { story } from '../explain/story/story';
+import { checkCauses } from './check-causes';
 import * as commit from './story/commit-truths';
 import * as fast from './story/fast-truths';
 import { keyProblems } from './story/key-truths';
@@ -36,6 +37,7 @@ export const checkPlay: PlayChecker<ProtocolTypes> = (play) => {
         : step === outcome.step && [says, because].some((each) => losses.includes(each?.id)),
     ),
     ...repeatedHeadlines(play),
+    ...checkCauses(play),
     ...keyProblems(play),
   ];
 };

@@ -6,6 +6,7 @@ import { restingScene } from '../../../engine/story/key-scenes';
 import { type PlayChecker, pastAt, repeatedHeadlines, untoldLosses } from '../../shared/test/play';
 import { lastIndex, termAt } from '../model/log';
 import type { Raft } from '../model/state';
+import { checkCauses } from './check-causes';
 import { keyProblems } from './story/key-truths';
 import { contextOf, isCutFrom, leads, majorityIn, type RaftWorld, reachesEnough, stateOf } from './story/observed';
 import { falseAt, toldRun } from './story/told-run';
@@ -39,6 +40,7 @@ export const checkPlay: PlayChecker<Raft> = (play) => {
       .filter(({ step }) => !scenes.some((scene) => scene.step === step && drops.includes(scene.claim.kind)))
       .map(({ step }) => `step ${step}: nothing tells that a server drops entries`),
     ...repeatedHeadlines(play),
+    ...checkCauses(play),
     ...keyProblems(play),
   ];
 };

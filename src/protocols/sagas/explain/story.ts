@@ -10,6 +10,7 @@ import { unusual } from '../../shared/key-sentences';
 import { ringOf } from '../../shared/ring';
 import { about, alarm, claim, ifDies, news } from '../../shared/story';
 import { type Milestone, orderService, type Shop } from '../model/state';
+import { amountCause } from './amount-cause';
 import { buttons } from './buttons';
 import { place, tokens } from './cards';
 import { face, stoppedFace } from './face';
@@ -130,6 +131,7 @@ export function milestoneClaim(
     chapter: chapterAt(past, step),
     next: remedy(past.head.world) ?? (isIn(risky) ? ifDies(past.head.world, process) : null),
     isKey: isIn(keys),
+    cause: amountCause(past.head.world, { milestone, process, facts }),
     // Retries can go on forever, and only the first is news.
     ...(milestone !== 'retried' && { step }),
   });

@@ -6,6 +6,7 @@ import { restingScene } from '../../../engine/story/key-scenes';
 import { falseKeySentences, hiddenSurprises } from '../../shared/test/key-sentences';
 import type { PlayChecker } from '../../shared/test/play';
 import { recordOf, type Shop } from '../model/state';
+import { checkCauses } from './check-causes';
 
 const t = createTranslator('en');
 
@@ -16,6 +17,7 @@ export const checkPlay: PlayChecker<Shop> = ({ trace, scenes, keys }) => [
   ...falseIn(trace, restingScene(keys.at(-1)), 'after playing'),
   ...falseKeySentences({ trace, scenes, keys }, keyTruths),
   ...hiddenSurprises({ trace, scenes, keys }, routineIds),
+  ...checkCauses({ trace, scenes }),
   ...untoldOrders(trace, scenes),
 ];
 

@@ -108,7 +108,8 @@ describe('a client that joins', () => {
     const counted = scenesAfter(get, step).find(({ claim }) => claim.kind === 'counted');
     const world = worldAt(currentTrace(get()), counted.step);
     expect(get().entry.story.tallies(world)).toMatchObject([{ enough: true, of: { values: { name: 'S4' } } }]);
-    expect(get().entry.story.contest(world)).toMatchObject({ winner: 'S4' });
+    const { cause } = scenesAfter(get, step).findLast(({ claim }) => claim.kind === 'best').claim;
+    expect(cause.parts.slice(1).map(({ shows }) => shows)).toEqual(['4', '>', '3']);
   });
 
   it('starts at the moment that the live cluster has reached', async () => {

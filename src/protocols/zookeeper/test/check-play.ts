@@ -9,6 +9,7 @@ import { logOf } from '../explain/ensemble';
 import type { Transaction } from '../model/messages';
 import type { ZooKeeper } from '../model/state';
 import { parseZxid, shortZxid } from '../model/zxid';
+import { checkCauses } from './check-causes';
 import * as ownKeys from './story/key-truths';
 import { safeTruths } from './story/safe-truths';
 import { committedIn, deniedCommits, falseAt, tooLong } from './story/told-run';
@@ -64,6 +65,7 @@ export function checkPlay(
     ...falseKeySentences(play, keyTruths),
     ...hiddenSurprises(play, routineIds),
     ...keys.flatMap(({ claim }) => tooLong(claim)),
+    ...checkCauses(play, serversIn),
   ];
 }
 

@@ -17,6 +17,7 @@ import type { AtomicCommit } from '../../model/state';
 import { writeRequest } from '../dialect/request-words';
 import { claimOf, ifAllSaidYes, waitsForOthers, whatIf } from './claim';
 import { type CommitPast, type Course, courseOf, decisionsIn, hasVoted, rulesIn, sentSince } from './course';
+import { restartCause } from './decision-causes';
 import type { Claim } from './kinds';
 import { namesFor, say } from './parts';
 
@@ -197,7 +198,8 @@ function returns(past: CommitPast, course: Course | null, id: ProcessId, step: n
     const isUnknown = log.every(({ tx }) => tx !== course.tx);
     const isWrong = [...decisionsIn(course)].some(([other, decision]) => other !== id && decision === 'commit');
     const why = `returns.forgot.${variant === 'presumed-commit' ? 'commit' : isWrong ? 'wrong' : 'because'}`;
-    return isUnknown ? claimOf('returns.forgot', id, values, { ...more, why }) : null;
+    const cause = restartCause(id, variant === 'presumed-commit' ? 'commit' : 'abort');
+    return isUnknown ? claimOf('returns.forgot', id, values, { ...more, why, cause }) : null;
   }
   if (rulesIn(at(past.steps, step)).has('recovers-in-doubt')) {
     const found = hasRecord(log, openTransaction(log), 'precommit') ? 'returns.precommitted' : 'returns.inDoubt';

@@ -7,6 +7,7 @@ import { participantOf } from '../../model/processes';
 import { isTwoPhase } from '../../model/variants';
 import { chapter, claimOf, ifAllSaidYes, ifCrashes, restingOn, termsOf } from './claim';
 import { type CommitPast, type Course, choiceBefore, decisionsIn, hasVoted, type Milestone, rulesIn } from './course';
+import { answersCause, restartCause } from './decision-causes';
 import type { Claim } from './kinds';
 import { decisionNews, lateResult } from './participant-news';
 import { namesFor, say } from './parts';
@@ -112,7 +113,8 @@ function vote(past: CommitPast, reached: Milestone, before: readonly Milestone[]
       });
 }
 
-function precommit(past: CommitPast, { process }: Milestone, before: readonly Milestone[]): Claim | null {
+function precommit(past: CommitPast, reached: Milestone, before: readonly Milestone[]): Claim | null {
+  const { process } = reached;
   const { config, rulesOff } = past.setup;
   const { coordinator, participants, variant } = config;
   const names = { name: nameIn(past, process), coordinator: nameIn(past, coordinator) };
@@ -122,6 +124,7 @@ function precommit(past: CommitPast, { process }: Milestone, before: readonly Mi
       why: variant === 'book' ? 'precommits.book' : ifAllSaidYes(past, 'precommits.skeen'),
       about: about(coordinator, ...participants),
       next,
+      cause: answersCause(past, reached, 'VOTE'),
     };
     return claimOf('precommits', process, names, { ...more, chapter: chapter('precommit') });
   }
@@ -209,7 +212,10 @@ function decided(past: CommitPast, reached: Milestone, before: readonly Mileston
   // A decision that comes after the restart must not begin that chapter again.
   const isRestart = at(past.steps, reached.step)?.occurrence.type === 'act';
   const restart = isRestart ? { id: 'story.chapter.starts', values: { name: values.name } } : null;
+  // Skeen's coordinator commits without some ACKs, because all votes were Yes.
+  const asked = kind !== 'withoutSome' && before.some(({ milestone }) => milestone === 'preCommitted') ? 'ACK' : 'VOTE';
   const more = {
+    cause: isBack ? undefined : answersCause(past, reached, asked),
     chapter: isBack ? restart : chapter('decides', { phase, decision: values.decision }),
     about: about(coordinator, ...participants),
     next: reached.facts.decision === 'commit' ? ifCrashes(past, coordinator) : null,
@@ -221,7 +227,8 @@ function decided(past: CommitPast, reached: Milestone, before: readonly Mileston
       : ['precommit-before-commit', 'skeen'];
     const why = config.variant === 'book' || rulesOff.includes(rule) ? 'unsafe' : safe;
     const surprise = why === 'unsafe' ? why : null;
-    return claimOf(kind, coordinator, values, { ...more, why: `foundNothing.${why}`, surprise });
+    const cause = restartCause(coordinator, 'abort');
+    return claimOf(kind, coordinator, values, { ...more, why: `foundNothing.${why}`, surprise, cause });
   }
   // A participant that has said No is silent too, but it has not crashed.
   if (kind === 'withoutSome' && rulesOff.includes('commit-needs-all-yes'))

@@ -13,6 +13,7 @@ import { inVain } from '../in-vain';
 import type { Claim } from '../story/kinds';
 import { brokenClaims, claimOf, delaysOf, latestClaim, type Milestone, say } from '../story/parts';
 import { whyAgain } from '../story/why-again';
+import { foundVotes } from './found-votes';
 import { acceptorsLeft, type CommitPast, isInDoubt, isTrying, outcomeIn, stableOf } from './group';
 import { writeRequest } from './request-words';
 
@@ -160,15 +161,17 @@ const ifCorrect = ({ setup, interventions }: CommitPast): Partial<Claim> =>
     ? {}
     : { because: null };
 
-function proposes(past: CommitPast, { process, facts }: Milestone, values: Facts): Claim {
+function proposes(past: CommitPast, reached: Milestone, values: Facts): Claim {
+  const { process, facts } = reached;
   const free = facts.free as readonly ProcessId[];
   const votes = facts.votes as readonly Value[];
   const found = { ...values, ...listOf(past, free) };
   if (free.length > 0 && !votes.includes('aborted')) return claimOf('proposesYes', process, found);
   const ignores = past.setup.rulesOff.includes('takes-newest-value') && free.length < votes.length;
   if (ignores) return claimOf('ignoresVotes', process, values);
-  if (free.length > 0) return claimOf('proposesNo', process, found, ifCorrect(past));
-  return claimOf(votes.includes('aborted') ? 'keepsNo' : 'keepsYes', process, values, ifCorrect(past));
+  const more = { ...ifCorrect(past), cause: foundVotes(past, reached) };
+  if (free.length > 0) return claimOf('proposesNo', process, found, more);
+  return claimOf(votes.includes('aborted') ? 'keepsNo' : 'keepsYes', process, values, more);
 }
 
 /** In the faster variant, no leader decides. So the first participant that knows the outcome is news. */

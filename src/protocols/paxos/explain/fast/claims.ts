@@ -28,6 +28,7 @@ import {
   wrongOrChosen,
 } from '../story/parts';
 import { withUnserved } from '../story/unserved';
+import { countedCause } from '../story/value-causes';
 
 type FastPast = Past<FastPaxos>;
 
@@ -153,16 +154,22 @@ function proposes(past: FastPast, reached: Milestone, values: Facts): Claim | nu
     ? say('because.ignoresHeard', { ...values, heard: heardIn(known) })
     : ((kind === 'proposes' ? tornIn(past, values) : heardTorn(past, values)) ??
       say(`because.${kind}`, { ...values, have, votes: known, kind: wasClassic ? 'classic' : 'fast' }));
+  const cause = kind === 'possible' && !isOwn ? countedCause(process, known, String(facts.value)) : undefined;
   if (found?.type === 'because' && found.rule === 'votes-are-promises') {
     // The others do the same at about the same time.
     const isFirst = [...slice(past.milestones)].every(
       (each) => each.milestone !== 'proposed' || each.facts.ballot !== facts.ballot || each.step >= step,
     );
-    return isFirst ? claimOf('repairsAlone', process, values, { because, terms: [say('term.alone')] }) : null;
+    return isFirst ? claimOf('repairsAlone', process, values, { because, cause, terms: [say('term.alone')] }) : null;
   }
   return happenedIn(past, reached, 'collided')
-    ? claimOf('repairs', process, values, { because, chapter: say('chapter.repair'), terms: [say('term.votes')] })
-    : claimOf('proposesIn', process, values, { because });
+    ? claimOf('repairs', process, values, {
+        because,
+        cause,
+        chapter: say('chapter.repair'),
+        terms: [say('term.votes')],
+      })
+    : claimOf('proposesIn', process, values, { because, cause });
 }
 
 function accepted(past: FastPast, reached: Milestone, values: Facts): Claim | null {

@@ -62,6 +62,7 @@ import {
 } from './cluster';
 import { logs } from './logs';
 import { lostValue, stepsDown } from './losses';
+import { slotCause } from './slot-cause';
 
 type MultiPast = Past<MultiPaxos>;
 const shownCells = 8;
@@ -339,7 +340,7 @@ function tell(past: MultiPast, reached: Milestone): Claim | null {
       'finishes',
       process,
       { ...values, ...found },
-      gap === null ? begins : { ...begins, because: say('because.gap', gap) },
+      { ...begins, ...(gap && { because: say('because.gap', gap) }), cause: slotCause(past, context, found) },
     );
   return claimOf(prepares === 'once' ? 'leadsAll' : 'leadsOnce', process, values, { ...begins, next: dies });
 }

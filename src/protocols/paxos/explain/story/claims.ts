@@ -33,6 +33,7 @@ import {
   wrongOrChosen,
 } from './parts';
 import { withUnserved } from './unserved';
+import { reportedCause } from './value-causes';
 import { whyAgain } from './why-again';
 
 type PaxosPast = Past<Paxos>;
@@ -287,7 +288,9 @@ function proposes(past: PaxosPast, reached: Milestone, values: Facts): Claim {
   if (torn !== null) return claimOf('proposes', process, values, { ...more, because: torn });
   const because = say('because.mustPropose', { ...values, from: nameIn(past, heard.from) });
   const isOther = facts.wanted !== null && facts.wanted !== facts.value;
-  return claimOf(isOther ? 'mustPropose' : 'mustKeep', process, values, { ...more, because, isKey: isOther });
+  const report = { value: heard.value, from: nameIn(past, heard.from) };
+  const cause = reportedCause(process, report, isOther ? { shows: String(facts.wanted), isFaint: true } : null);
+  return claimOf(isOther ? 'mustPropose' : 'mustKeep', process, values, { ...more, because, cause, isKey: isOther });
 }
 
 /** More do not fit into a reason. */

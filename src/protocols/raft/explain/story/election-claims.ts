@@ -17,6 +17,7 @@ import { entryOn } from './entry-name';
 import { type Event, isOneLeaderATerm, unlessOff } from './event';
 import type { Claim } from './kinds';
 import { areEnough, areLinked, isDeaf, overviewOf, reachesMajority } from './overview';
+import { votedCause } from './refusal-causes';
 import { claimOf, say } from './say';
 import { aboutRemoved, afterSuccess, futility, remedy, whyVain } from './situation';
 import { whileCampaigns, whileIn, whileLeads } from './stays-true';
@@ -65,7 +66,11 @@ export function toldCampaign(event: Event, term: number): Claim {
   const isKnown = last !== undefined && last.step > lastActBefore(event) && !isDeaf(world, actor);
   const vain = cause !== null && isKnown ? unusual(say('because.tooFew')) : cause;
   if (isRival && isVoter(members, actor) && vain === null && world.processes.every((each) => termOf(each) <= term))
-    return claimOf('rivals', actor, values, { ...more, because: unlessOff(world, 'rivals', values) });
+    return claimOf('rivals', actor, values, {
+      ...more,
+      because: unlessOff(world, 'rivals', values),
+      cause: votedCause(world, actor),
+    });
   const { preVote, checkQuorum } = world.setup.config;
   // The dissertation (section 9.6) never lets a server agree to replace a leader that it hears. etcd does so only with check-quorum.
   const isUnprotected = preVote && !checkQuorum && leader !== null && reachesMajority(world, leader.id);
@@ -229,6 +234,7 @@ export function keptVote({ past, step, world, actor }: Event, { from, votedFor }
   };
   return claimOf('refuses', actor, values, {
     ...{ because: say('because.keptVote', values), about: about(actor, candidate) },
+    cause: votedCause(world, actor, candidate),
   });
 }
 
@@ -277,6 +283,7 @@ export function toldVote({ world, actor }: Event, candidate: ProcessId, term: nu
         (missed > 0 ? unusual(say('because.votesMissed', { missed })) : null) ??
         (members.outgoing.length > 0 ? unusual(say('because.joint')) : unlessOff(world, id, count)),
       about: about(candidate, ...given),
+      cause: votedCause(world, actor),
     },
   );
 }

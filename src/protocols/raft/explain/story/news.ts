@@ -28,6 +28,7 @@ import type { Event } from './event';
 import type { Claim } from './kinds';
 import { newcomerRules, toldNewcomers } from './newcomer-claims';
 import { areLinked, overviewOf, reachesMajority } from './overview';
+import { newerTermCause } from './refusal-causes';
 import { refusedVote } from './refused-vote';
 import { refusedEntries, repairRules, stepsBack } from './repair-claims';
 import { isRoutine, routineClaim } from './routine';
@@ -251,6 +252,7 @@ function givesUp(event: Event, term: number): Claim | null {
     { name: nameIn(world, actor) },
     {
       ...{ because: heardOfTerm(event, term), about: about(actor) },
+      cause: newerTermCause(event, before),
     },
   );
 }

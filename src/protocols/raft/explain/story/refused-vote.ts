@@ -3,6 +3,7 @@ import type { ProcessId } from '../../../../engine/kernel/ids';
 import type { Facts } from '../../../../engine/kernel/protocol';
 import { arrivalIn } from '../../../../engine/kernel/run';
 import { nameIn, processOf } from '../../../../engine/kernel/world';
+import { contestCause } from '../../../shared/contest-cause';
 import { about } from '../../../shared/story';
 import { lastPosition } from '../../model/log';
 import { type Server, stableOf, stateOf } from '../cluster';
@@ -23,18 +24,18 @@ export function refusedVote(refusal: Event, facts: Facts): Claim | null {
   const asks = arrivalIn(step)?.message.type === 'PreVote' ? 'first' : 'now';
   const values = { ...facts, asks, voter: nameIn(world, actor), name: nameIn(world, Number(facts.from) as ProcessId) };
   const kind = facts.index === 0 ? 'empty' : facts.term === facts.ownTerm ? 'shorter' : 'older';
+  const contest = {
+    winner: values.voter,
+    loser: values.name,
+    rows: contestRows([
+      [say('contest.term'), Number(facts.ownTerm), Number(facts.term)],
+      [say('contest.index'), Number(facts.ownIndex), Number(facts.index)],
+    ]),
+  };
   return claimOf('refuses', actor, values, {
     ...{ because: say(`because.refuses.${kind}`, values), about: about(actor, Number(facts.from) as ProcessId) },
-    contest: {
-      // The voter has won nothing, and the candidate can still win without it.
-      heading: say('contest.newer', values),
-      winner: values.voter,
-      loser: values.name,
-      rows: contestRows([
-        [say('contest.term'), Number(facts.ownTerm), Number(facts.term)],
-        [say('contest.index'), Number(facts.ownIndex), Number(facts.index)],
-      ]),
-    },
+    contest,
+    cause: contestCause(actor, contest, [say('cause.newerLog'), say('cause.sameTerm')]),
     entries: [
       entryOn(actor, lastPosition(stableOf(processOf(world, actor) as Server).log)),
       entryOn(Number(facts.from) as ProcessId, { index: Number(facts.index), term: Number(facts.term) }),

@@ -30,6 +30,7 @@ import {
   reachedBy,
   reachesMajority,
 } from './overview';
+import { votedCause } from './refusal-causes';
 import { amongVoters, claimOf, say } from './say';
 import { isListDue, showsLists, whomMissed } from './two-lists';
 
@@ -206,6 +207,7 @@ function split(world: World<Raft>): Claim | null {
     isTooOld ? { count: newer, ...amongVoters(world.processes, voters) } : { term },
     {
       ...{ because: say('because.split', { need }), about: about(...rivals.map(({ id }) => id)) },
+      cause: isTooOld ? undefined : rivals[0] && votedCause(world, rivals[0].id),
     },
   );
 }

@@ -14,7 +14,7 @@ it.each([
   const script = scriptOf([...front, 'run 1ms', 'timer S1 electionTimeout in 0ms', 'run 50ms'].join('\n'), entries);
   const { scenes } = tell(perform(script).trace, script.entry.story);
   const [contest] = toArray(scenes).flatMap(({ claim }) => claim.contest ?? []);
-  expect(contest.heading?.values).toMatchObject({ voter: 'S2', name: 'S1' });
+  expect(contest).toMatchObject({ winner: 'S2', loser: 'S1' });
   expect(contest.rows.map((row) => `${row.winner} ${row.sign} ${row.loser}${row.decides ? ' decides' : ''}`)).toEqual(
     expected,
   );

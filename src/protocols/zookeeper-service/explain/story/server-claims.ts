@@ -8,6 +8,7 @@ import { obeys } from '../../model/rules';
 import { clientOf, clientsIn, serverOf } from '../../model/servers-only';
 import { isStandalone } from '../../model/tree/members';
 import { type Milestone, serves, shortPath, tellerIn } from '../overview';
+import { electionCause } from './election-cause';
 import { type Event, lastBefore, told } from './event';
 import type { Claim } from './kinds';
 import { withOpenExpiries } from './session-claims';
@@ -22,7 +23,8 @@ export function ensembleClaim(event: Event, milestone: string, facts: Facts): Cl
     const isFirst = lastBefore(event, (each) => each.milestone === 'serving') === undefined;
     const { config } = world.setup;
     const kind = isStandalone(config) ? 'alone' : config.features.leaderServes ? 'quorum' : 'followers';
-    return withOpenExpiries(event, told(event, 'serving', { count, kind }, isFirst ? {} : { chapter: 'serving' }));
+    const serving = told(event, 'serving', { count, kind }, isFirst ? {} : { chapter: 'serving' });
+    return withOpenExpiries(event, isFirst ? serving : { ...serving, cause: electionCause(event) });
   }
   if (milestone === 'reconfigured') {
     const known = lastBefore(event, (each) => each.milestone === milestone && each.facts.zxid === facts.zxid);

@@ -36,7 +36,6 @@ export const story: Story<Service> = {
   offer,
   fields,
   tallies: (world) => (hasOnlyLateClients(world) ? ensemble.tallies(ensembleWorld(world)) : []),
-  contest: (world) => (hasOnlyLateClients(world) ? (ensemble.contest?.(ensembleWorld(world)) ?? null) : null),
   terms: [say('term.session'), say('term.expiry'), say('term.watch'), say('term.zxid'), ...(ensemble.terms ?? [])].map(
     wordTerm,
   ),

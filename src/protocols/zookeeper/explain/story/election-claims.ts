@@ -23,6 +23,7 @@ import { beats, countsLog, isCut, isFirst, type Lead, majoritySide, type Overvie
 import { whyBetterVoteLost, whyNewerLogLoses } from './rivals';
 import { claimOf, say, surprise } from './say';
 import { syncClaim } from './sync-claims';
+import { voteCause } from './vote-cause';
 
 /** Whether the latest news is too old to end the election of this candidate, or to stay the headline while there is none. */
 type IsNewsOld = (candidate?: ProcessId) => boolean;
@@ -274,6 +275,7 @@ export function best(world: World<ZooKeeper>, voters: readonly ProcessId[], cand
     return election?.proposal.leader !== candidate || election.wait > longWait;
   });
   const values = { name: nameIn(world, candidate) };
+  const contest = contestIn(world, votes, winner);
   return claimOf('best', candidate, values, {
     because:
       whyUnanswered(world, candidate) ??
@@ -285,7 +287,8 @@ export function best(world: World<ZooKeeper>, voters: readonly ProcessId[], cand
     chapter: say('chapter.whoLeads'),
     about: about(candidate),
     next: ifDies(world, candidate),
-    contest: contestIn(world, votes, winner),
+    contest,
+    cause: voteCause(world, voters, { winner, loser: rivalOf(world, votes, winner), contest }),
     terms: [say('term.epoch'), say('term.zxid')],
   });
 }
@@ -317,14 +320,19 @@ const never = (world: World<ZooKeeper>, id: ProcessId): Sentence => surprise('no
 const losers = ({ setup: { config } }: World<ZooKeeper>, votes: readonly Vote[], winner: Vote): readonly Vote[] =>
   votes.filter(({ leader }) => leader !== winner.leader && leader >= 0 && weightOf(config, leader) > 0);
 
-/** Why a vote beats the others: that of the largest id, or else the second best. Null if there is no other. */
-export function contestIn(world: World<ZooKeeper>, votes: readonly Vote[], winner: Vote): Contest | null {
+/** The vote to compare the winner with: the best one with a larger id, or else the second best. */
+function rivalOf(world: World<ZooKeeper>, votes: readonly Vote[], winner: Vote): Vote | null {
   const others = losers(world, votes, winner);
   const larger = others.filter(({ leader }) => leader > winner.leader);
-  const loser = (larger.length > 0 ? larger : others).reduce<Vote | null>(
+  return (larger.length > 0 ? larger : others).reduce<Vote | null>(
     (chosen, vote) => (chosen !== null && !beats(world, vote, chosen) ? chosen : vote),
     null,
   );
+}
+
+/** Why a vote beats the others. Null if there is no other. */
+export function contestIn(world: World<ZooKeeper>, votes: readonly Vote[], winner: Vote): Contest | null {
+  const loser = rivalOf(world, votes, winner);
   if (loser === null || !countsLog(world)) return null;
   return {
     winner: nameIn(world, winner.leader),

@@ -4,7 +4,6 @@ import { nameIn } from '../../../../engine/kernel/world';
 import type { ZooKeeper } from '../../model/state';
 import { isLeaving, leaderKnownTo } from '../ensemble';
 import { buttons } from './buttons';
-import { contest } from './contest';
 import { face, ring } from './face';
 import { fields } from './fields';
 import { claimsWithJoins } from './join-claims';
@@ -33,7 +32,6 @@ export const story: Story<ZooKeeper> = {
   logs,
   tokens,
   tallies,
-  contest,
   terms: [say('term.epoch'), say('term.zxid')].map(wordTerm),
   write,
   period(world) {

@@ -1,0 +1,33 @@
+import type { Cause } from '../../../../engine/kernel/cause';
+import type { Contest } from '../../../../engine/kernel/contest';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import { processOf, type World } from '../../../../engine/kernel/world';
+import { contestCause } from '../../../shared/contest-cause';
+import type { Vote } from '../../model/messages';
+import type { ZooKeeper } from '../../model/state';
+import { voteOf } from '../ensemble';
+import { say } from './say';
+
+interface Rivals {
+  readonly winner: Vote;
+  readonly loser: Vote | null;
+  /** Null if only the ids count. */
+  readonly contest: Contest | null;
+}
+
+/** Why a vote wins, on the card of the rival that must give up its own. If that has left the election, one of its voters must. */
+export function voteCause(
+  world: World<ZooKeeper>,
+  voters: readonly ProcessId[],
+  { winner, loser, contest }: Rivals,
+): Cause | undefined {
+  if (loser === null) return undefined;
+  const process = voters.includes(loser.leader)
+    ? loser.leader
+    : (voters.find((id) => voteOf(processOf(world, id))?.leader === loser.leader) ?? winner.leader);
+  if (contest !== null && !contest.rows.at(-1)?.decides)
+    return contestCause(process, contest, [say('cause.epoch'), say('cause.zxid')]);
+  if (winner.leader < loser.leader) return undefined;
+  const parts = [say('contest.id'), String(winner.leader), '>', String(loser.leader)].map((shows) => ({ shows }));
+  return { process, parts, note: say(contest === null ? 'cause.onlyId' : 'cause.id') };
+}

@@ -1,0 +1,171 @@
+import { createElement } from 'react';
+import { describe, expect, it } from 'vitest';
+import { languages } from '../../src/engine/i18n/languages';
+import { createTranslator } from '../../src/engine/i18n/translator';
+import { toArray } from '../../src/engine/kernel/vector';
+import { nameIn, positionOf, sidesOf } from '../../src/engine/kernel/world';
+import { currentTrace, worldAtPlayhead } from '../../src/engine/runs/selectors';
+import { withNotes } from '../../src/engine/story/notes';
+import { textWidth } from '../../src/engine/text/text-width';
+import { handoutInput } from '../../src/features/share/pictures/picture-fixture';
+import { causeText } from '../../src/protocols/shared/test/causes';
+import { createPage } from '../../src/state/page/create-page';
+import { toldRun } from '../../src/state/player/story/told-run';
+import { pageSizes } from '../../src/ui/layout/designs';
+import { layoutOf } from '../../src/ui/layout/layout-of';
+import { stageParts } from '../../src/ui/layout/parts';
+import { markupIn } from '../../src/ui/page/page-fixture';
+import { PrintedStage } from '../../src/ui/page/printed-stage';
+import { StoryStage } from '../../src/ui/page/story-stage';
+import { placeCause } from '../../src/ui/stage/place-cause';
+import { placesIn } from '../../src/ui/stage/places-in';
+import { IsAsking } from '../../src/ui/stage/ring';
+import { rowOf } from '../../src/ui/stage/row';
+import { sizes } from '../../src/ui/stage/sizes';
+import { clusterOf } from './cluster';
+
+const missedWrite = 'crash S4; S5 create /a; run settled; crash S5; start S4';
+const rivals = 'timer S1 electionTimeout in 0ms; timer S2 electionTimeout in 0ms';
+const longValue = 'w'.repeat(12);
+const cases = [
+  ['servers: 5', 'crash S5', 'best', 'S3: id 4 > 3; same epoch, same zxid'],
+  ['servers: 3', 'crash S3', 'counted', 'S1: id 2 > 1; same epoch, same zxid'],
+  ['servers: 3; clients: 2', 'crash S3', 'serving', 'S1: id 2 > 1; same epoch, same zxid'],
+  ['servers: 5', missedWrite, 'best', 'S4: zxid (same epoch) 1.1 (S3) > 0.0 (S4)'],
+  [
+    'protocol: raft',
+    'crash S1; leader set x 1; run settled; crash leader; start S1; timer S1 electionTimeout in 0ms',
+    'refuses',
+    'S4: last index (same last term) 2 (S4) > 1 (S1)',
+  ],
+  ['protocol: raft; servers: 9', rivals, 'rivals', 'S2: already voted S2; no vote for S1 in term 2'],
+  ['protocol: raft; servers: 25', rivals, 'rivals', 'S2: already voted S2; no vote for S1 in term 2'],
+  [
+    'protocol: paxos',
+    'crash P2; P1 propose x; run settled; start P2; P2 propose y',
+    'mustPropose',
+    'P2: y → x; A3 had accepted x',
+  ],
+  [
+    'protocol: paxos',
+    `crash P2; P1 propose ${longValue}; run settled; start P2; P2 propose y`,
+    'mustPropose',
+    `P2: y → ${longValue}; A3 had accepted ${longValue}`,
+  ],
+  ['protocol: two-phase-commit', 'C transfer 10', 'commit', 'C: Yes (P1) Yes (P2) Yes (P3)'],
+  ['protocol: two-phase-commit', 'C transfer 1000', 'abort', 'C: No (P1: one is enough)'],
+  [
+    'protocol: two-phase-commit; participants: 9',
+    'crash P3; C transfer 1',
+    'abort',
+    'C: Yes (8 of 9) ? (P3: no answer)',
+  ],
+  ['protocol: three-phase-commit', 'C transfer 10', 'commit', 'C: PreCommit ACK (P1) ACK (P2) ACK (P3)'],
+  ['protocol: saga', 'O order 4', 'refused', 'A: money 100 (had) < 120 (needed)'],
+  ['protocol: saga', 'O order 4', 'compensated', 'S: stock 1 → 5; gave 4 back'],
+];
+
+/** A player at the last claim of a kind. */
+function stoppedAt(setup, commands, kind) {
+  const player = clusterOf(setup, `${commands}; run settled`);
+  const scene = toArray(toldRun(player.getState()).telling.scenes).findLast(({ claim }) => claim.kind === kind);
+  player.getState().seekStep(scene.step);
+  return { player, scene, cause: scene.claim.cause };
+}
+
+const screens = Object.entries({
+  laptop: 1440,
+  projector: 1280,
+  compact: 900,
+  half: 720,
+  projectorHalf: 640,
+  phone: 390,
+});
+
+function stageOf(state, kind, width) {
+  const [world, { story }] = [worldAtPlayhead(state), state.entry];
+  const measures = layoutOf({ box: { width }, kind, parts: stageParts }).stage;
+  const places = placesIn(world, story, measures);
+  const seats = places.map(({ group }, i) => ({
+    id: world.processes[i].id,
+    group,
+    side: sidesOf(world)[i],
+    hasDisk: true,
+  }));
+  return {
+    world,
+    places,
+    story,
+    trace: currentTrace(state),
+    measures,
+    row: rowOf(seats, measures, false),
+    sizes: sizes[measures.kind],
+  };
+}
+
+it.each(cases)('with %s and %s, the cause of %s fits on every screen', (setup, commands, kind, expected) => {
+  const { player, cause } = stoppedAt(setup, commands, kind);
+  expect(`${nameIn(worldAtPlayhead(player.getState()), cause.process)}: ${causeText(cause)}`).toBe(expected);
+  for (const language of languages)
+    for (const [screen, width] of screens) {
+      const stage = stageOf(player.getState(), screen, width);
+      const { row, measures, world } = stage;
+      const i = positionOf(world, cause.process);
+      const card = row.boxes[i];
+      const { x, y, line, tip } = placeCause(cause, stage, createTranslator(language));
+      const [left, top, right, bottom] = tip
+        ? [0, measures.sky.top, measures.width, row.top]
+        : [card.x, row.top, card.x + card.width, stage.places[i].kept ? row.line : row.foot];
+      const edges = line.columns.flatMap((column) => [column.x - column.width / 2, column.x + column.width / 2]);
+      for (const rising of [
+        [left, x, x + line.width, right],
+        [top, y, y + line.large + line.small, y + line.height, bottom],
+        [-line.width / 2, ...edges, line.width / 2],
+        [textWidth(line.note, line.small), line.width],
+        [card.x, tip?.x ?? x, card.x + card.width],
+        [15, line.small, stage.sizes.words * 1.2, line.large],
+      ])
+        expect(rising, `${language} ${screen}`).toEqual(rising.toSorted((a, b) => a - b));
+    }
+});
+
+it('a paused picture has the answer of a service above its grown card', () => {
+  const { player, cause } = stoppedAt('protocol: saga', 'O order 9', 'refused');
+  const { inSky } = placeCause(cause, stageOf(player.getState(), 'laptop', 1440), createTranslator('en'));
+  const [, y] = /"sky-messages".*?translate\(\S+ ([\d.]+)/.exec(
+    markupIn(createPage(player), createElement(StoryStage)),
+  );
+  expect(Number(y) + sizes.laptop.message / 2).toBeLessThanOrEqual(
+    inSky.y - inSky.height / 2 + pageSizes.laptop.header,
+  );
+});
+
+describe('the cause of a vote', () => {
+  const election = () => stoppedAt('servers: 5', 'crash S5', 'best');
+  const spoken = 'aria-label="The reason of S3: id 4 &gt; 3 (same epoch, same zxid)"';
+
+  it.each([false, true])('shows on the page and on paper, unless a question is open: %s', (value) => {
+    const { player, scene } = election();
+    const live = createElement(StoryStage);
+    const printed = createElement(PrintedStage, { ...handoutInput(player), now: scene.at });
+    for (const stage of [live, printed])
+      expect(markupIn(createPage(player), createElement(IsAsking, { value }, stage)).includes(spoken)).toBe(!value);
+  });
+
+  it('leaves the present role on its card, and does not show on a dead one', () => {
+    const { player, cause } = election();
+    const placed = (of) => placeCause(of, stageOf(player.getState(), 'laptop', 1440), createTranslator('en'));
+    expect(placed(cause).heading.line.pieces).toMatchObject([{ text: 'LOOKING' }, { token: { form: 'vote' } }]);
+    player.getState().toEnd();
+    expect(placed(cause).heading.line.pieces).toMatchObject([{ text: 'FOLLOWING' }]);
+    expect(placed({ ...cause, process: 5 })).toBeNull();
+  });
+
+  it('stays with a note that replaces its claim, but not with a later one', () => {
+    const { player, scene, cause } = election();
+    const { telling } = toldRun(player.getState());
+    const notes = [scene.step, scene.step + 1].map((step) => ({ step, at: scene.at, text: 'Look.' }));
+    const noted = toArray(withNotes(telling, notes).scenes).filter(({ claim }) => claim.kind === 'note');
+    expect(noted.map(({ claim }) => claim.cause)).toEqual([cause, undefined]);
+  });
+});
