@@ -29,7 +29,7 @@ export function crowdMark(token: Token, look: CrowdLook, isLabelled: boolean): C
   const mark = { form, final, era: paintOf(token), opacity: token.detail && !isLabelled ? 0.45 : 0.75 };
   if (isLabelled) return { ...mark, label: shortLabel(token), height: look.labelHeight };
   if (!isVote(token)) return { ...mark, label: crowdLabel(token, look), height: look.height };
-  const label = crowdLabel({ form, label: inscriptionOf(token, look.height).bold }, look);
+  const label = look.mostLetters === 0 ? '' : crowdLabel({ form, label: inscriptionOf(token, look.height).bold }, look);
   // A pill is wider than the other shapes, and a large election must not fill the sky.
   return { ...mark, label, height: look.height * (label === '' ? 0.7 : 1) };
 }
