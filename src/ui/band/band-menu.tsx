@@ -3,7 +3,7 @@ import { Select } from '../controls';
 
 interface BandMenuProps<Value> {
   readonly label: string;
-  readonly style?: CSSProperties;
+  readonly style?: CSSProperties | undefined;
   readonly value: Value;
   readonly values: readonly Value[];
   say(value: Value): string;

@@ -36,8 +36,7 @@ export function Speed(): JSX.Element {
     <BandMenu
       label={t('story.speed')}
       data-testid="speed"
-      // A browser would make it as wide as its longest choice.
-      style={{ width: `${textWidth(say(isExplained || isNarrow ? value : 0.25), 1, true) + padding}em` }}
+      style={isExplained ? { width: `${textWidth(say(value), 1, true) + padding}em` } : undefined}
       value={value}
       values={hasPaces ? [...new Set<Choice>([...speeds, 'explain', value])] : speeds}
       say={say}
