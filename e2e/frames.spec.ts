@@ -23,6 +23,8 @@ test('a step computes the styles of what it changes, and not of the whole page',
 
 test('the tail of a message that flies reaches it without a gap', async ({ page }) => {
   await openPage(page, { moves: true });
+  // At the quick pace, a busy machine could draw too few frames of the only write.
+  await page.getByTestId('speed').selectOption('explain');
   // Several frames between two steps: React draws only the first of them.
   const misses = await page.evaluate(async () => {
     const seen = [];

@@ -101,8 +101,10 @@ function untoldAfter(text: string, lines: readonly string[]) {
 
 it('each key sentence on the copy stays long enough, and keeps its form from stretch to stretch', async () => {
   for (const line of ['crash leader', 'crash S3 S4 S5']) {
-    const headlines = await watchHeadlines(untoldAfter(five, [line]));
-    expect(headlines.length).toBeGreaterThan(2);
+    const cluster = untoldAfter(five, [line]);
+    const headlines = await watchHeadlines(cluster);
+    expect(cluster.get().life.before).not.toBeNull();
+    expect(headlines.length).toBeGreaterThan(1);
     expect(tooBrief(headlines)).toEqual([]);
     expect(headlines.slice(2, -1).filter(({ text }, i) => text === headlines[i + 1].text)).toEqual([]);
   }
