@@ -8,7 +8,7 @@ export const checkCauses = (play) =>
     const { stable } = own.disk;
     const { disk, state } = processOf(before, own.id);
     const versions = [disk.stable, ...state.context.commits.map(({ database }) => database)];
-    const [had, has] = [versions[versions.indexOf(disk.writing.stable) - 1]?.free, stable.free];
+    const [had, has] = [versions[versions.indexOf(disk.writing?.stable) - 1]?.free, stable.free];
     const { amount } = recordOf(stable, claim.says.values.order);
     const texts = {
       applied: `${had} → ${has}; deducted ${had - has}`,
