@@ -95,6 +95,8 @@ export interface StorySentence extends Sentence {
   readonly isGeneral?: true;
   /** It tells a surprise, such as a lost write. So no key sentence may hide it. */
   readonly isUnusual?: true;
+  /** The name of that surprise, by which a key sentence can tell it in one line. */
+  readonly surprise?: string;
   /** Its form in a run that is written out, where it would mislead without the motion around it. */
   readonly listId?: string;
   /** Its form inside another sentence, which has more room than a card. */

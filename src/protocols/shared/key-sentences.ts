@@ -2,7 +2,11 @@ import type { KeySentences } from '../../engine/kernel/key-sentences';
 import type { StorySentence } from '../../engine/kernel/story';
 
 /** Marks a sentence that tells a surprise, so that playing does not leave it out. */
-export const unusual = (sentence: StorySentence): StorySentence => ({ ...sentence, isUnusual: true });
+export const unusual = (sentence: StorySentence, surprise?: string): StorySentence => ({
+  ...sentence,
+  isUnusual: true,
+  ...(surprise && { surprise }),
+});
 
 /** The usual acts need no reason while a run plays. */
 export const sharedKeySentences = {

@@ -14,7 +14,7 @@ const line = ({ kind, says }: Claim): StorySentence => say(`story.key.${kind}`, 
 
 /** The line tells only the milestone's own reason. A wait or a failed order can have replaced that. */
 const lineWithCause = (claim: Claim): StorySentence | null =>
-  claim.because?.values.surprise === claim.kind ? line(claim) : null;
+  claim.because?.surprise === claim.kind ? line(claim) : null;
 
 const common: Table = {
   ...sharedKeySentences,

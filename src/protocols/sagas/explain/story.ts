@@ -127,7 +127,7 @@ export function milestoneClaim(
   return claim(milestone, say(`milestone.${milestone}`, values), news, {
     actor: process,
     about: about(process),
-    because: isIn(surprises) || isOverdrawn ? unusual(say(why, { ...values, surprise: milestone })) : say(why, values),
+    because: isIn(surprises) || isOverdrawn ? unusual(say(why, values), milestone) : say(why, values),
     chapter: chapterAt(past, step),
     next: remedy(past.head.world) ?? (isIn(risky) ? ifDies(past.head.world, process) : null),
     isKey: isIn(keys),

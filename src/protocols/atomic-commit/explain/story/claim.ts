@@ -24,7 +24,7 @@ export function claimOf(
 ): Claim {
   const { why = `${kind}.because`, surprise = null, ...rest } = more;
   const reason = why === null ? null : say(`claim.${why}`, values);
-  const because = reason && surprise !== null ? unusual({ ...reason, values: { ...values, surprise } }) : reason;
+  const because = reason && surprise !== null ? unusual(reason, surprise) : reason;
   return { ...claim(kind, say(`claim.${kind}`, values), news, { actor, because }), ...rest };
 }
 

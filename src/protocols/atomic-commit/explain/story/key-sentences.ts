@@ -18,7 +18,7 @@ function line(id: string): OneLine {
 /** Each of these surprises has a line of its own. Any other keeps the claim whole. */
 function lineFor(...surprises: readonly string[]): OneLine {
   return ({ kind, says, because }) => {
-    const surprise = surprises.find((each) => each === because?.values.surprise);
+    const surprise = surprises.find((each) => each === because?.surprise);
     return surprise === undefined ? null : say(`key.${kind}.${surprise}`, says.values);
   };
 }

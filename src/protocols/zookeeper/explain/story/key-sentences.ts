@@ -3,7 +3,7 @@ import type { Claim, StorySentence } from '../../../../engine/kernel/story';
 import { sharedKeySentences } from '../../../shared/key-sentences';
 import type { ZooKeeperConfig } from '../../model/state';
 import type { ClaimKind } from './kinds';
-import { type Surprise, say } from './say';
+import { say } from './say';
 
 type Kind = ClaimKind | 'restored';
 type OneLine = (claim: Claim) => StorySentence | null;
@@ -27,10 +27,8 @@ const line =
 /** The line for each of these surprises. Any other one stays whole. */
 const naming =
   (lines: Readonly<Record<string, OneLine>>): OneLine =>
-  (claim) => {
-    const reason: Surprise | null = claim.because;
-    return lines[reason?.surprise ?? '']?.(claim) ?? null;
-  };
+  (claim) =>
+    lines[claim.because?.surprise ?? '']?.(claim) ?? null;
 
 const faults: KeySentences<Kind> = {
   'act.crash': {

@@ -10,14 +10,8 @@ import type { Claim, ClaimKind } from './kinds';
 export const say = (id: string, values: Facts = {}): Sentence => ({ id: `zookeeper.story.${id}`, values });
 
 /** An unusual reason with a name, by which a key sentence can tell it in one line. */
-export interface Surprise extends StorySentence {
-  readonly surprise?: string;
-}
-
-export const surprise = (name: string, values: Facts = {}): Surprise => ({
-  ...unusual(say(`because.${name}`, values)),
-  surprise: name,
-});
+export const surprise = (name: string, values: Facts = {}): StorySentence =>
+  unusual(say(`because.${name}`, values), name);
 
 /** A claim. Unless `more` has another reason, that is the text of the same name, with the same values. */
 export const claimOf = (kind: ClaimKind, actor: ProcessId | null, values: Facts, more: Partial<Claim>): Claim => ({
