@@ -16,12 +16,14 @@ export interface Heading {
 
 /** Null if they have no room. */
 export function headingOf(card: CardProps): Heading | null {
-  const { box, row, sizes, face, words } = card;
+  const { box, row, sizes, place, face, words } = card;
   const [font, sign, marks] = [sizes.words, signOf(card), marksOf(card)];
   const role = [face.title ?? [], (face.hasEraInTitle && face.era) || []].flat();
   const room = box.width - 2 * sizes.pad - (sign === null ? 0 : font * 1.3);
   const size = { font, mark: font * 1.25, isBold: true, smallestFont: font - 2 };
-  const lines = withDetail(marks, words).map((form) => [...role, ...form]);
+  // Without a vote or a term, it has room for what the process does: "says abort".
+  const status = marks.length > 0 || face.era ? [] : (face.lines ?? [place.stance]);
+  const lines = [...status, ...withDetail(marks, words)].map((form) => [...role, ...form]);
   const line = firstFitting(lines, null, room, size, words);
   if (line === null) return null;
   const pieces = line.pieces.map((piece, i) => ({ ...piece, isLight: i > 0 }));

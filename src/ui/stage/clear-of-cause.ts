@@ -2,9 +2,9 @@ import { areaOf, type Flight } from './flights';
 import type { PlacedCause } from './place-cause';
 import { areTouching } from './texts';
 
-const tries = 20;
+const shifts = Array.from({ length: 15 }, (_, i) => (i + 1) / 20);
 
-/** In a still picture, a message that a cause would hide stands further along its way, if there is a free place. */
+/** In a still picture, a message that a cause would hide moves to the nearest free place on its way. */
 export function clearOfCause(
   flights: readonly Flight[],
   cause: PlacedCause | null,
@@ -17,10 +17,10 @@ export function clearOfCause(
     if (!areTouching(area(flight), cause.inSky)) return placed;
     const taken = [cause.inSky, ...placed.toSpliced(i, 1).map(area)];
     const [from, to] = flight.course;
-    const later = Array.from(
-      { length: tries },
-      (_, k): Flight => ({ ...flight, course: [from + ((to - from) * k) / tries, to] }),
-    );
-    return placed.with(i, later.find((each) => !taken.some((other) => areTouching(area(each), other))) ?? flight);
+    const moved = shifts.flatMap((shift): readonly Flight[] => [
+      { ...flight, course: [from + (to - from) * shift, to] },
+      { ...flight, course: [from, to - (to - from) * shift] },
+    ]);
+    return placed.with(i, moved.find((each) => !taken.some((other) => areTouching(area(each), other))) ?? flight);
   }, flights);
 }

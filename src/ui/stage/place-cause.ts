@@ -71,7 +71,7 @@ const fonts: Readonly<Record<Kind, readonly [most: CauseFonts, least: CauseFonts
     { large: 32, small: 24 },
   ],
   laptop: [
-    { large: 44, small: 19 },
+    { large: 44, small: 17 },
     { large: 30, small: 15 },
   ],
   compact: [
@@ -92,8 +92,8 @@ function largestLine(
 ): CauseLine | null {
   const [most, least] = fonts[kind];
   // A long label must not make the values small.
-  for (let large = most.large; large >= least.large; large -= 2)
-    for (let small = most.small; small >= least.small; small -= 2) {
+  for (let small = most.small; small >= least.small; small -= 2)
+    for (let large = most.large; large >= least.large; large -= 2) {
       const line = causeLine(cause, { large, small }, words);
       if (line.width <= room.width && line.height <= room.height) return line;
     }
