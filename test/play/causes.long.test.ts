@@ -61,7 +61,7 @@ const cases = [
     'C: Yes (8 of 9) ? (P3: no answer)',
   ],
   ['protocol: three-phase-commit', 'C transfer 10', 'commit', 'C: PreCommit ACK (P1) ACK (P2) ACK (P3)'],
-  ['protocol: saga', 'O order 4', 'refused', 'A: money 100 (had) < 120 (needed)'],
+  ['protocol: saga', 'O order 4', 'refused', 'A: balance 100 (had) < 120 (needed)'],
   ['protocol: saga', 'O order 4', 'compensated', 'S: stock 1 → 5; gave 4 back'],
 ];
 

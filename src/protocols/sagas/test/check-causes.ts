@@ -20,5 +20,5 @@ export const checkCauses = (play) =>
       late: `${has} → ${has}; the order was cancelled`,
       repeated: `${has} → ${has}; had this call before`,
     };
-    return [`${own.kind === 'stock' ? 'stock' : 'money'} ${texts[claim.kind]}`];
+    return [`${own.kind === 'stock' ? 'stock' : 'balance'} ${texts[claim.kind]}`];
   });
