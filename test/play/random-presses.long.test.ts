@@ -8,6 +8,7 @@ import type { PlayerState, PlayerStore } from '../../src/state/player/contract';
 import { toldRun } from '../../src/state/player/story/told-run';
 import { seedsOf } from '../share';
 import { clusterOf, effectOf } from './cluster';
+import { hastySentences } from './pace';
 import { afterRandomPresses, playOf } from './random-presses';
 import { checkSharedSentences } from './shared-truths';
 
@@ -45,7 +46,9 @@ for (const { name, protocols } of packages) {
 }
 
 const problemsIn = (state: PlayerState): readonly string[] =>
-  [checkSharedSentences, checkers.get(state.entry.protocol.id)].flatMap((check) => check(playOf(state)));
+  [checkSharedSentences, checkers.get(state.entry.protocol.id)]
+    .flatMap((check) => check(playOf(state)))
+    .concat(hastySentences(state));
 
 it('tries every protocol', () => {
   const tried = setups.map((setup) => clusterOf(setup).getState().entry.protocol.id);
@@ -70,11 +73,14 @@ it.each(setups)('with %s, random presses are told truly, and Restore all brings 
   }
 });
 
+/** At this pace, a change of the key sentences does not move the presses of a chosen seed. */
+const explained = { explainsEveryStep: true };
+
 it.each([
   ['protocol: multi-paxos', 26, 'LOST'],
   ['protocol: multi-paxos; config: {prepares: always}', 6, 'NOTLEADER'],
 ])('with %s, a leader with an old ballot says why a request fails', async (setup, seed, error) => {
-  const { getState } = await afterRandomPresses(setup, seed);
+  const { getState } = await afterRandomPresses(setup, seed, explained);
   for (const id of ['restore', 'write'] as const) {
     pressButton(getState(), id);
     getState().toEnd();
@@ -89,7 +95,7 @@ it.each([
   ['protocol: paxos; servers: 3', 15, 'paxos.story.because.knowsAlready'],
   ['protocol: multi-paxos', 10, 'paxos.story.because.lostClient'],
 ])('with %s, the presses of seed %i lead to %s', async (setup, seed, id) => {
-  const state = (await afterRandomPresses(setup, seed)).getState();
+  const state = (await afterRandomPresses(setup, seed, explained)).getState();
   expect(playOf(state).scenes.flatMap(({ claim }) => [claim.says.id, claim.because?.id])).toContain(id);
   expect(problemsIn(state)).toEqual([]);
 });
@@ -99,7 +105,7 @@ it.each([
   ['protocol: multi-paxos; config: {prepares: always}', 80, 'an old leader answers late'],
   ['protocol: paxos-commit', 131, 'an acceptor refuses its own ballot'],
 ])('with %s and seed %i, Restore all is told truly, although %s', async (setup, seed) => {
-  const { getState } = await afterRandomPresses(setup, seed);
+  const { getState } = await afterRandomPresses(setup, seed, explained);
   pressButton(getState(), 'restore');
   getState().toEnd();
   expect(problemsIn(getState())).toEqual([]);

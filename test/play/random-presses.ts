@@ -13,11 +13,16 @@ import { toldRun } from '../../src/state/player/story/told-run';
 import { clusterOf } from './cluster';
 
 /** Between two presses, the user watches for a while, or steps into the middle of what happens. */
-export async function afterRandomPresses(setup: string, seed: number): Promise<PlayerStore> {
+export async function afterRandomPresses(
+  setup: string,
+  seed: number,
+  { explainsEveryStep = false } = {},
+): Promise<PlayerStore> {
   const clock = stillClock();
   // A client that joins a running cluster has another story than one that was there from the start.
   const joins = setup.includes('C1: {start: later') ? 'start C1' : '';
   const player = clusterOf(`${setup}; seed: ${seed}`, joins, clock);
+  player.setState({ explainsEveryStep });
   const { getState } = player;
   let random = seeded(seed, setup);
   const upTo = (most: number): number => {
