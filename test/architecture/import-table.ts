@@ -50,6 +50,7 @@ const table: Readonly<Record<string, readonly string[]>> = {
   'engine/scenario/read-fields': ['engine/kernel', 'yaml'],
   'engine/histories': engine('kernel i18n scenario/problem'),
   'engine/story': ['engine/kernel'],
+  'engine/story/ballot-text': engine('kernel i18n'),
   'engine/story/describe-disk': engine('kernel i18n'),
   'engine/story/describe-status': engine('kernel i18n story'),
   'engine/story/own-name': engine('kernel i18n'),
@@ -57,6 +58,7 @@ const table: Readonly<Record<string, readonly string[]>> = {
   'engine/messages': engine('kernel story i18n'),
   'engine/runs': engine('kernel scenario'),
   'engine/runs/counted-write': engine('kernel scenario story'),
+  'engine/runs/resized-cluster': engine('kernel scenario i18n/languages'),
   'engine/trace-formats': [...engine('kernel i18n/translator story messages runs'), 'yaml', 'valibot'],
   'engine/checker': ['engine/kernel'],
   'engine/findings': [...belowPlayer, 'engine/checker'],
@@ -91,6 +93,7 @@ const table: Readonly<Record<string, readonly string[]>> = {
   'engine/lessons/read-blocks': ['mdast'],
 
   'state/player': [...belowPlayer, 'zustand'],
+  'state/player/story/pace': engine('runs findings/found-id'),
   'state/player/use-player': [...engine('kernel runs'), 'zustand', 'react'],
   'state/page': [...belowPage, 'zustand'],
   'state/page/use-page': ['engine/kernel', 'state/player', 'zustand', 'react'],
