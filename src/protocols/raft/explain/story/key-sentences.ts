@@ -45,6 +45,12 @@ const election: Row = {
   },
 };
 
+/** While the members change, more than half of the voters can be too few. Then only the whole claim is true. */
+function tooFew(claim: Claim): StorySentence | null {
+  const { have, count } = claim.says.values;
+  return 2 * Number(have) <= Number(count) ? line('tooFew', claim) : null;
+}
+
 export const keySentences: KeySentences<Kind> = {
   ...sharedKeySentences,
   opening: {},
@@ -77,8 +83,8 @@ export const keySentences: KeySentences<Kind> = {
 
   tooFew: {
     ...stuck,
-    says: (claim) => line('tooFew', claim),
-    saysUnusual: (claim) => (isPlainWait(claim) ? line('tooFew', claim) : null),
+    says: tooFew,
+    saysUnusual: (claim) => (isPlainWait(claim) ? tooFew(claim) : null),
     isOutcome: true,
   },
   noSide: { ...stuck, isOutcome: true },
