@@ -29,3 +29,18 @@ it('gives the last sentence a length, even if the run ends right after it', () =
   const telling = { flights: vectorOf([]), beats: vectorOf([0]), pulses: vectorOf([]) };
   expect(lengthOf(quickPace({ telling, keys, end: 1, usual: 1000 }, () => 5))).toBeCloseTo(0.9);
 });
+
+it.each([
+  [{}, 0.45],
+  [{ changed: true }, 0.9],
+  [{ tokens: [{ label: 'other' }] }, 0.9],
+])('a retry flies faster, unless it has news: %j', (more, expected) => {
+  const keys = keyScenes([{ at: 0, step: 0, claim: { kind: 'any', says: {} } }], {});
+  const flights = vectorOf([
+    { sentAt: 0, at: 1000, tokens: [{}] },
+    { sentAt: 50_000, at: 51_000, tokens: [{}], ...more },
+  ]);
+  const telling = { flights, beats: vectorOf([1000, 50_000]), pulses: vectorOf([]) };
+  const scale = quickPace({ telling, keys, end: 51_000, usual: 1000 }, () => 1);
+  expect(lengthOf(scale) - secondAt(scale, 50_000)).toBeCloseTo(expected);
+});

@@ -1,6 +1,6 @@
-import { firstIndex } from '../kernel/first-index';
 import type { Instant } from '../kernel/ids';
 import { lowerBound, slice } from '../kernel/vector';
+import { type Busy, busyIn, overlaps } from './busy-times';
 import { type KeyScene, restingScene } from './key-scenes';
 import { type Interval, idleAbove, type Leg, legsOfScene, roundsOf } from './pacing';
 import type { PacedReading, ReadingTime } from './reading';
@@ -8,6 +8,8 @@ import type { Telling } from './telling';
 
 /** The seconds of a message with a usual latency. */
 export const flightSeconds = 0.9;
+/** A message that only repeats the last one on its link takes this share of that, or futile retries would fill a long wait. */
+const repeatShare = 0.5;
 export const shortestSentence = 2.2;
 /** A last sentence that stays needs no time to read, but its chapter needs a length on the slider and the time line. */
 const shortestEnd = 0.9;
@@ -35,7 +37,7 @@ export interface TimedLeg extends Leg {
 /** The clock that the messages set. Each key sentence still gets its time to read. */
 export function quickPace({ telling, keys, start = 0, end, usual }: QuickRun, timeOf: ReadingTime): PacedReading {
   const rounds = roundsOf(slice(telling.pulses), usual);
-  const busy = busyTimes(telling, usual);
+  const busy = busyIn(telling, usual);
   const gaps = keys.map((key, i) => gapsIn({ from: key.at, to: keys[i + 1]?.at ?? end }, telling));
   const legs = keys.flatMap((key, i) => {
     const own = legsOfScene(gaps[i] ?? [], rounds, usual).flat();
@@ -71,26 +73,12 @@ export function lengthened(legs: readonly TimedLeg[], leastSeconds: number): rea
 
 const sumOf = (legs: readonly TimedLeg[]): number => legs.reduce((sum, { seconds }) => sum + seconds, 0);
 
-function timed(leg: Leg, busy: readonly Interval[], usual: number): TimedLeg {
+function timed(leg: Leg, busy: Busy, usual: number): TimedLeg {
   const flying = (flightSeconds * (leg.to - leg.from)) / usual;
-  const next = busy[firstIndex(busy, ({ to }) => to > leg.from)];
-  if (next !== undefined && next.from < leg.to) return { ...leg, seconds: flying, isStill: false };
+  if (overlaps(busy.withNews, leg)) return { ...leg, seconds: flying, isStill: false };
+  if (overlaps(busy.withAny, leg)) return { ...leg, seconds: flying * repeatShare, isStill: false };
   const least = leg.least * (leg.kind === 'wait' ? waitShare : 1);
   return { ...leg, seconds: Math.max(least, Math.min(flying, gapSeconds)), isStill: leg.kind !== 'round' };
-}
-
-/** The times in which a message with news flies, in order. A message that a cut or a slow link holds up does not count. */
-function busyTimes({ flights }: Telling, usual: number): readonly Interval[] {
-  const quick = [...slice(flights)].filter(
-    ({ tokens, sentAt, at }) => tokens.length > 0 && at - sentAt <= idleAbove * usual,
-  );
-  const times: { from: Instant; to: Instant }[] = [];
-  for (const { sentAt, at } of quick.sort((a, b) => a.sentAt - b.sentAt)) {
-    const last = times.at(-1);
-    if (last === undefined || sentAt > last.to) times.push({ from: sentAt, to: at });
-    else if (at > last.to) last.to = at;
-  }
-  return times;
 }
 
 /** Splits a time at the steps that can change the page. */
