@@ -152,6 +152,15 @@ describe('the cause of a vote', () => {
       expect(markupIn(createPage(player), createElement(IsAsking, { value }, stage)).includes(spoken)).toBe(!value);
   });
 
+  it.each([
+    ['counted', true],
+    ['elected', false],
+  ])('stays in a pause only while its key sentence would: %s', (kind, shows) => {
+    const { player } = stoppedAt('servers: 5', 'crash S5', kind);
+    player.getState().setExplaining(false);
+    expect(markupIn(createPage(player), createElement(StoryStage)).includes(spoken)).toBe(shows);
+  });
+
   it('leaves the present role on its card, and does not show on a dead one', () => {
     const { player, cause } = election();
     const placed = (of) => placeCause(of, stageOf(player.getState(), 'laptop', 1440), createTranslator('en'));

@@ -3,10 +3,11 @@ import { positionOf } from '../../engine/kernel/world';
 import { currentTrace } from '../../engine/runs/selectors';
 import type { Flight } from '../../engine/story/telling';
 import { stagePosition } from '../../state/player/position';
+import { shownCause } from '../../state/player/story/played-run';
 import { useCluster, usePlayer, usePlayerStore } from '../../state/player/use-player';
 import { VerbBar } from '../actions/menu/verb-bar';
 import { late } from '../late/late';
-import { useHeadlineScene, useStoryMeasures, useToldRun } from '../layout/use-story';
+import { useStoryMeasures, useToldRun } from '../layout/use-story';
 import { Cards } from '../stage/cards';
 import { usePlacedCause } from '../stage/place-cause';
 import { placesIn } from '../stage/places-in';
@@ -61,7 +62,7 @@ export function StoryStage({ isNumbered = false, markedDisk, inFlight, settingsO
   const rulesOff = useBannerInSky({ ...usePlayedRules(), settingsOff }, measures, row.top);
   const trace = currentTrace(stagePosition(player.getState()));
   const stage = { world, row, places, sizes, story, trace, measures: rulesOff.below };
-  const cause = usePlacedCause(useHeadlineScene()?.claim.cause, stage);
+  const cause = usePlacedCause(usePlayer(shownCause), stage);
   // A picture that is rendered to text needs no hands.
   const [isLive, setLive] = useState(false);
   useEffect(() => setLive(true), []);

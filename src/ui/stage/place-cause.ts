@@ -91,7 +91,6 @@ function largestLine(
   room: Pick<CauseLine, 'width' | 'height'>,
 ): CauseLine | null {
   const [most, least] = fonts[kind];
-  // A long label must not make the values small.
   for (let small = most.small; small >= least.small; small -= 2)
     for (let large = most.large; large >= least.large; large -= 2) {
       const line = causeLine(cause, { large, small }, words);
@@ -120,7 +119,7 @@ function inCallout(cause: Cause, { box, row, words }: CardProps, measures: Measu
   const { kind, margin, width, sky } = measures;
   const [, least] = fonts[kind];
   const bottom = row.top - least.small / 2;
-  // If it can, it leaves the upper part of the sky to the messages.
+  // It stands at the top of the sky, because every message starts and ends just above the cards.
   const room = { width: width - 2 * margin, height: (bottom - sky.top) * 0.7 };
   const shrunk = (): CauseLine => {
     const share = Math.min(1, room.width / causeLine(cause, least, words).width);
@@ -128,6 +127,7 @@ function inCallout(cause: Cause, { box, row, words }: CardProps, measures: Measu
   };
   const line = largestLine(cause, kind, words, room) ?? shrunk();
   const x = Math.max(margin, Math.min(middleOf(box) - line.width / 2, width - margin - line.width));
-  const inSky = { x: x + line.width / 2, y: bottom - line.height / 2, width: line.width, height: line.height };
-  return { line, x, y: bottom - line.height, heading: null, inSky, tip: { x: middleOf(box), y: row.top + 1 } };
+  const y = Math.min(sky.top + inset, bottom - line.height);
+  const inSky = { x: x + line.width / 2, y: y + line.height / 2, width: line.width, height: line.height };
+  return { line, x, y, heading: null, inSky, tip: { x: middleOf(box), y: row.top + 1 } };
 }

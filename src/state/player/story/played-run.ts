@@ -1,6 +1,7 @@
 import { createTranslator } from '../../../engine/i18n/translator';
 import { assert } from '../../../engine/kernel/assert';
 import { isByHand } from '../../../engine/kernel/by-hand';
+import type { Cause } from '../../../engine/kernel/cause';
 import { firstIndex } from '../../../engine/kernel/first-index';
 import type { StepIndex } from '../../../engine/kernel/ids';
 import { slice } from '../../../engine/kernel/vector';
@@ -29,6 +30,12 @@ export function headlineScene(state: PlayerState): Scene | null {
   if (isAtEnd(state)) return restingScene(keyOf(scene, state));
   if (life === null || (life.isPaused && scene.step > life.storyEnd)) return scene;
   return liveHeadline(scene, state, life.storyEnd);
+}
+
+/** The cause on the stage. That of a key sentence also shows in a pause, because the user may have paused to read it. */
+export function shownCause(state: PlayerState): Cause | undefined {
+  const scene = headlineScene(state);
+  return scene?.claim.cause ?? (scene !== null && playsQuickly(state) ? keyOf(scene, state).claim.cause : undefined);
 }
 
 /** In a live copy, the sentence on which the story has ended stays for as long as it is true. */
