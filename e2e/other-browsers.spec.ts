@@ -46,7 +46,7 @@ test('the oldest browsers run the main job, menus, links and the study mode, als
   await openPage(page);
   await toEnd(page);
   await server(page, 'S5').click();
-  const more = page.getByRole('button', { name: 'More' });
+  const more = page.getByRole('button', { name: 'More', exact: true });
   await more.click();
   await expect(page.getByTestId('menu')).toBeInViewport({ ratio: 1 });
   await page.keyboard.press('Escape');
