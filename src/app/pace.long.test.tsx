@@ -30,7 +30,8 @@ const registry = { entries, scenarios, tabRuns };
 const three = '---\nservers: 3\n---\nrun settled\n';
 
 beforeAll(() => {
-  vi.stubGlobal('window', { matchMedia: () => ({ matches: false }) });
+  // The page keeps the first answer, so all tests of a worker must give the same one. With it, a new run waits for Play.
+  vi.stubGlobal('window', { matchMedia: () => ({ matches: true }) });
   return () => vi.unstubAllGlobals();
 });
 
@@ -50,13 +51,17 @@ describe('the run of a tab', () => {
     for (const language of ['en', 'zh-CN']) {
       cluster.page.getState().setLanguage(language);
       expect(cluster.isQuick()).toBe(true);
-      expect(tooBrief(await watchHeadlines(cluster))).toEqual([]);
+      cluster.get().play();
+      const headlines = await watchHeadlines(cluster);
+      expect(headlines.length).toBeGreaterThan(1);
+      expect(tooBrief(headlines)).toEqual([]);
       startOver(cluster.page);
     }
   });
 
   it('begins with the sentence of the first picture, which is paused', () => {
     const { get } = visit();
+    get().play();
     expect([get().isPlaying, headlineScene(get()).claim]).toEqual([true, currentScene(get()).claim]);
   });
 
