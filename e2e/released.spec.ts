@@ -158,6 +158,9 @@ function courseChecks(release) {
     data: [stored, link, filesOf(release, file, pdf), words, marks, csv],
     isAlone: stored !== undefined || kind === 'progress file',
     async run(page) {
+      // A class ends by itself after six hours.
+      if (kind === 'running class')
+        await page.clock.setSystemTime(JSON.parse(stored.localStorage['ensemble.class.head']).startedAt + 60_000);
       if (stored) await fillStorage(page, stored);
       await page.goto(`/${link}`);
       if (kind === 'progress file') await openProgress(page, join(release.folder, file));
