@@ -12,11 +12,13 @@ import { inCourse } from '../state/player/start/in-course';
 import type { TerminalLoader } from '../ui/panels/terminal';
 import type { AddOns } from '../ui/views/add-ons';
 import { algorithmLoaders } from '../ui/views/algorithm/algorithms';
+import { insideLoaders, sheetCatalogue } from '../ui/views/inside/load-inside';
+import type { Inside } from '../ui/views/inside/sheet';
 import { tabRuns } from './protocol-tabs';
 
 /** The parts of each package that have loaded. */
 const loaded = new Map<ProtocolPackage, Registry & { readonly addOns?: AddOns | undefined }>();
-const withTexts = new Set<ProtocolPackage | Algorithm>();
+const withTexts = new Set<ProtocolPackage | Algorithm | Inside>();
 const complete = new Set<ProtocolPackage>();
 
 /** All protocols and scenarios that have loaded so far. */
@@ -52,6 +54,7 @@ export function firstRegistry(): Registry {
   const { files, entries, parts } = firstProtocol;
   addTexts(first, files);
   offerAlgorithms(first);
+  offerInside(first);
   loaded.set(first, { entries, scenarios: [{ id: first.firstScenario, parts }] });
   return loadedRegistry();
 }
@@ -86,6 +89,7 @@ async function loadWhole(wanted: ProtocolPackage, language: LanguageTag): Promis
     wanted.addOns?.(),
   ]);
   offerAlgorithms(wanted);
+  offerInside(wanted);
   const sources = Object.entries(scenarios).map(([path, parts]) => ({ id: baseName(path), parts }));
   loaded.set(wanted, { entries, scenarios: sources.toSorted(inCourse(groups)), addOns: own?.addOns });
   complete.add(wanted);
@@ -107,6 +111,17 @@ function offerAlgorithms({ algorithms: load, protocols }: ProtocolPackage): void
         withTexts.add(algorithm);
       }
       return algorithm;
+    });
+}
+
+function offerInside({ inside: load, protocols }: ProtocolPackage): void {
+  if (load === undefined) return;
+  for (const id of protocols)
+    insideLoaders.set(id, async (): Promise<Inside> => {
+      const { inside, texts } = await load();
+      if (!withTexts.has(inside)) addTextSource(textSourceOf(texts(), sheetCatalogue));
+      withTexts.add(inside);
+      return inside;
     });
 }
 

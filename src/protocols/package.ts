@@ -17,6 +17,7 @@ import type { Parts } from '../engine/scenario/parts';
 import type { Overview, ProtocolPanel } from '../ui/panels/panel';
 import type { Terminal } from '../ui/panels/terminal';
 import type { AddOns } from '../ui/views/add-ons';
+import type { Inside } from '../ui/views/inside/sheet';
 
 /**
  * A protocol, or several that share a model. The page loads this value at once and everything else on demand, so the value
@@ -53,6 +54,8 @@ export interface ProtocolPackage {
     readonly algorithms: Readonly<Record<string, Algorithm>>;
     readonly texts: () => TextFiles;
   }>;
+  /** The sheets of the view Inside, and their texts. */
+  readonly inside?: () => Promise<{ readonly inside: Inside; readonly texts: () => TextFiles }>;
   /** The rules that the user can write, with their tests. */
   readonly exams?: () => Promise<{ readonly exams: readonly Exam[] }>;
   /** Views that only this package needs. */

@@ -119,7 +119,7 @@ const table: Readonly<Record<string, readonly string[]>> = {
   'protocols/<p>/algorithm': [...belowModel, ...within('protocols', 'package <p>/model <p>/explain')],
   'protocols/<p>/panels': [
     ...belowModel,
-    ...within('protocols/<p>', 'model explain'),
+    ...within('protocols', 'package <p>/model <p>/explain'),
     ...engine('runs i18n histories'),
     'state',
     'ui',

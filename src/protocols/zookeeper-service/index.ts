@@ -13,6 +13,7 @@ export const zookeeperService: ProtocolPackage = {
   load: () => import('./entries'),
   explain: () => import('./explain'),
   algorithms: () => import('./algorithm'),
+  inside: () => import('./panels/inside'),
   panels: () => import('./panels'),
   addOns: () => import('./panels/add-ons'),
   terminal: () => import('./panels/console/terminal'),

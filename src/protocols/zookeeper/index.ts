@@ -13,6 +13,7 @@ export const zookeeper: ProtocolPackage = {
   load: () => import('./entries'),
   explain: () => import('./explain'),
   algorithms: () => import('./algorithm'),
+  inside: () => import('./panels/inside'),
   panels: () => import('./panels'),
   exams: () => import('./exam'),
   tabs: [{ name: 'ZooKeeper', place: 1, protocols: ['zookeeper'], healthyRun: 'main-job', variants: [] }],

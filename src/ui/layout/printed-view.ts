@@ -20,6 +20,8 @@ export interface PrintedViewProps {
   readonly since?: Instant;
   readonly width: number;
   readonly height: number;
+  /** The sheet to print, of a view that has several. */
+  readonly sheet?: string | null | undefined;
   /** What the text beside it has in backticks. */
   readonly quotes?: readonly string[];
 }

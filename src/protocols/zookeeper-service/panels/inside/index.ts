@@ -1,0 +1,21 @@
+import { insideOf, type Sheet } from '../../../../ui/views/inside/sheet';
+import type { TextFiles, Texts } from '../../../package';
+import { sheets as ensembleSheets, texts as ensembleTexts } from '../../../zookeeper/panels/inside';
+import type { Service } from '../../model/state';
+import { onServers } from './on-servers';
+
+export const texts = (): TextFiles => ({
+  ...ensembleTexts(),
+  ...import.meta.glob<Texts>('./*/words/*.json', { import: 'default' }),
+});
+
+const own: readonly Sheet<Service>[] = [
+  // requests
+  // sessions
+  // watches
+];
+
+/** A sheet of the service takes the place of ZooKeeper's with the same id. */
+const sheets = new Map([...ensembleSheets.map(onServers), ...own].map((sheet) => [sheet.id, sheet]));
+
+export const inside = insideOf({ sheets: [...sheets.values()], sheetFor: () => null });
