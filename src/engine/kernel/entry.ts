@@ -31,6 +31,8 @@ export interface ProtocolEntry<P extends ProtocolTypes = ProtocolTypes> {
   readonly znodes?: () => Promise<Znodes<P>>;
   /** The view without which its runs make no sense. Every screen that names no view shows it below the cards. */
   readonly mainView?: 'znodes';
+  /** The view that Play shows until the user chooses one. Without it or a main view, that is Messages. */
+  readonly firstView?: 'states';
   /** Loads what it can say about its logs: who can win, and why a state cannot occur. */
   readonly answers?: () => Promise<Answers<P>>;
   /** Loads what the message diagram and the report say of its steps. */

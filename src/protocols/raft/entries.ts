@@ -19,6 +19,7 @@ export const raftEntry: ProtocolEntry<Raft> = {
   ...withOwnRules({ story: withFaults(withTermColours(story), dialect, faults), portrait }, ownRules),
   dialect: withCode(dialect, raft),
   sizing,
+  firstView: 'states',
   puzzles: { 'raft-election': drawElection, 'raft-logs': drawLogs },
   annotator: async () => (await import('./explain/annotator')).annotator,
   answers: async () => (await import('./explain/answers')).answers,

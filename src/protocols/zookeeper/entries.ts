@@ -16,6 +16,7 @@ export const zookeeperEntry: ProtocolEntry<ZooKeeper> = {
   ...withOwnRules({ story: withFaults(story, dialect, faults), portrait }, ownRules),
   dialect: withCode(dialect, zookeeper),
   sizing,
+  firstView: 'states',
   clients: 'zookeeper-service',
   znodes: async () => (await import('./explain/znodes')).znodes,
   annotator: async () => (await import('./explain/annotator')).annotator,

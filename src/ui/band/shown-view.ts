@@ -10,7 +10,7 @@ import { shownView } from './views';
 
 /** Two runs are compared by their times, and the checker marks its findings on the time line. */
 const usualView = ({ entry, scenario }: PlayerState, isPair: boolean): ViewName =>
-  entry.mainView ?? (isPair || scenario.id.startsWith(foundId) ? 'time' : 'states');
+  entry.mainView ?? (isPair || scenario.id.startsWith(foundId) ? 'time' : (entry.firstView ?? 'messages'));
 
 /** The view that the band has for the run of this player. */
 export function useShownView(): ViewName {

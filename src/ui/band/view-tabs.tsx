@@ -7,6 +7,7 @@ import { usePlayer } from '../../state/player/use-player';
 import { Tabs } from '../controls';
 import { FillButton, keepFocus } from '../views/fill-button';
 import { Sign } from '../views/time/time-buttons';
+import { useShownView } from './shown-view';
 import { offeredViews } from './views';
 
 interface ViewTabsProps {
@@ -21,7 +22,7 @@ export function ViewTabs({ view, paneId, canClose }: ViewTabsProps): JSX.Element
   const t = useWords();
   const entry = usePlayer((state) => state.entry);
   const names = offeredViews(entry);
-  const [first = 'time'] = names;
+  const shown = useShownView();
   const isFull = useIsViewFull();
   return (
     <div className="band-tabs">
@@ -45,7 +46,7 @@ export function ViewTabs({ view, paneId, canClose }: ViewTabsProps): JSX.Element
           className="band-handle"
           aria-label={t('story.views')}
           aria-expanded={view !== null}
-          onClick={() => chooseView(view === null ? (entry.mainView ?? first) : null, entry)}
+          onClick={() => chooseView(view === null ? shown : null, entry)}
         >
           <Sign outline={view === null ? 'M5 15l7-7 7 7' : 'M5 9l7 7 7-7'} />
         </button>
