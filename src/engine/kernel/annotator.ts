@@ -41,6 +41,15 @@ export interface Annotator<P extends ProtocolTypes> {
   isNews?(context: StepContext<P>, message: P['message'], to: ProcessId): boolean;
   /** For the report: what the process does after its event, and why. With null, the report takes what the portrait narrates. */
   account?(context: StepContext<P>): StepAccount | null;
+  readonly sharedLane?: SharedLane<P>;
+}
+
+/** One lane for all servers, in a run that is about their clients. */
+export interface SharedLane<P extends ProtocolTypes> {
+  readonly name: string;
+  isServer(kind: P['kind']): boolean;
+  /** Whether a run with this request is such a run. */
+  suits(request: P['request']): boolean;
 }
 
 /** Whole sentences: "Switches to S4." and "Equal epoch and zxid, and id 4 > 3." */

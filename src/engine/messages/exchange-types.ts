@@ -1,4 +1,4 @@
-import type { LaneMark, MessageLabel, Reception } from '../kernel/annotator';
+import type { LaneMark, MessageLabel, Reception, SharedLane } from '../kernel/annotator';
 import type { Sentence } from '../kernel/describe';
 import type { Instant, ProcessId, StepIndex } from '../kernel/ids';
 import type { ProtocolTypes } from '../kernel/protocol';
@@ -10,6 +10,7 @@ export interface Exchange {
   /** By index. A longer version of the run appends to the same array, so read only the first `length`. */
   readonly steps: readonly ExchangeStep[];
   readonly length: number;
+  readonly sharedLane?: SharedLane<ProtocolTypes> | undefined;
 }
 
 /** `handling` is the choice of a message or timer by hand, and `idle` a timer or disk write with nothing to show. */

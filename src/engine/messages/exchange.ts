@@ -40,7 +40,12 @@ export function exchangeOf(
     branch.steps.push(readStep(branch, { trace, portrait, worlds }, step, contextOf(step)));
     branch.read.push(step);
   }
-  return { trace, steps: branch.steps, length: Math.min(length, trace.steps.length) };
+  return {
+    trace,
+    steps: branch.steps,
+    length: Math.min(length, trace.steps.length),
+    sharedLane: annotator?.sharedLane,
+  };
 }
 
 /** Versions of a run that share a step also share all steps before it. */

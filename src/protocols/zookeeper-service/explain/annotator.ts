@@ -25,6 +25,7 @@ export const annotator: Annotator<Service> = {
   ],
   reception: (context) => reception(asServer(context)),
   account,
+  sharedLane: { name: 'ZK', isServer: (kind) => kind !== 'client', suits: ({ words }) => words[0] === 'recipe' },
 };
 
 /** ZooKeeper's annotator reads a state only for its own messages and rules, and no client has those. */

@@ -1,17 +1,10 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { ProcessId } from '../../../engine/kernel/ids';
+import { type LaneChoice, usualChoice } from '../../../engine/messages/choose-lanes';
 import type { AnyTrace } from '../../../engine/runs/any-trace';
 
 type Setup = AnyTrace['setup'];
-
-/** What the user wants to see of a run's messages. */
-export interface LaneChoice {
-  readonly hidden: readonly ProcessId[];
-  readonly showsAll: boolean;
-}
-
-export const usualChoice: LaneChoice = { hidden: [], showsAll: false };
 
 /** A choice belongs to a setup. So it outlasts acts and other views, and hides nothing in another run. */
 const store = createStore(() => ({ choices: new WeakMap<Setup, LaneChoice>() }));

@@ -1,0 +1,39 @@
+import type { JSX } from 'react';
+import type { Paint, Shape } from '../../../engine/messages/diagram/shapes';
+
+const colours: Readonly<Record<Paint, string>> = {
+  background: 'var(--diagram-ground, var(--paper))',
+  ink: 'var(--ink)',
+  dim: 'var(--ink-2)',
+  line: 'var(--ink-3)',
+  shade: 'var(--hair)',
+  bad: 'var(--bad)',
+  highlight: 'color-mix(in srgb, var(--focus) 35%, transparent)',
+  family0: 'var(--vote-ink)',
+  family1: 'var(--e2)',
+  family2: 'var(--e1)',
+  family3: 'var(--e3)',
+  family4: 'var(--e4)',
+};
+
+/** Shapes of a diagram in the colours of the theme, for an `<svg>`. If that is not on paper, set `--diagram-ground`. */
+export function Shapes({ shapes }: { readonly shapes: readonly Shape[] }): JSX.Element {
+  return <>{shapes.map(elementOf)}</>;
+}
+
+function elementOf(shape: Shape, key: number): JSX.Element {
+  const fill = shape.fill === undefined ? 'none' : colours[shape.fill];
+  if (shape.type === 'text') {
+    const { x, y, size, anchor, isBold, text } = shape;
+    return (
+      <text key={key} x={x} y={y} fill={fill} fontSize={size} fontWeight={isBold ? 600 : 400} textAnchor={anchor}>
+        {text}
+      </text>
+    );
+  }
+  const { stroke, strokeWidth, dash } = shape;
+  const outline = { fill, stroke: stroke && colours[stroke], strokeWidth, strokeDasharray: dash };
+  if (shape.type === 'path') return <path key={key} d={shape.d} {...outline} />;
+  const { x, y, width, height, radius } = shape;
+  return <rect key={key} x={x} y={y} width={width} height={height} rx={radius} {...outline} />;
+}
