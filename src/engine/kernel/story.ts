@@ -4,6 +4,7 @@ import type { Contest } from './contest';
 import type { Finding, Question, Sentence, Subject } from './describe';
 import type { Instant, ProcessId, StepIndex } from './ids';
 import type { KeySentences } from './key-sentences';
+import type { LogProgress } from './log-progress';
 import type { Effect, Facts, ProtocolTypes } from './protocol';
 import type { Ring } from './ring';
 import type { TokenForm } from './token-form';
@@ -287,6 +288,7 @@ export interface Logs {
   /** The id of the text that says what the `label` of an entry is: "term {label}". */
   readonly labelId: string;
   readonly rows: readonly LogRow[];
+  readonly progress?: LogProgress;
 }
 
 export interface LogRow {

@@ -27,6 +27,8 @@ export interface Layout {
   readonly hasWords: boolean;
   readonly hasKey: boolean;
   readonly isKeyBeside: boolean;
+  /** What explains the marks for matchIndex and nextIndex: two columns of numbers, or a line of the key. Null: there are no marks. */
+  readonly progress: 'numbers' | 'key' | null;
   readonly names: number;
   readonly columns: readonly PlacedColumn[];
 }
@@ -44,6 +46,9 @@ export interface Wishes {
 
 export const head = 24;
 export const keySize = { width: 124, height: 24 } as const;
+/** After the last slot: the room for a mark, and each column of numbers. */
+export const progressSize = { mark: 12, column: 108 } as const;
+const numbersFrom = 1000;
 const bracketHeight = 7;
 const pitches = { least: 24, roomy: 30, stacked: 46, most: 52 };
 /** In pixels. If the rows do not fit with it, they scroll. */
@@ -76,7 +81,9 @@ function layoutWith(wanted: number, sheet: Sheet, room: Room, wishes: Wishes, t:
   const isLow = room.height / largest < head + count * pitches.roomy + keySize.height;
   const hasKey = !wishes.hasAnswers;
   const isKeyBeside = hasKey && isLow && room.width / largest >= wordsFrom;
-  const around = head + (isKeyBeside ? 2 : hasKey ? keySize.height : bracketHeight);
+  const progress = hasKey ? progressForm(sheet, isKeyBeside || room.width / largest >= numbersFrom) : null;
+  const keyHeight = (progress === 'key' ? 2 : 1) * keySize.height;
+  const around = head + (isKeyBeside ? 2 : hasKey ? keyHeight : bracketHeight);
   const fitting = room.height / (around + count * wanted);
   const scale = Math.min(largest, Math.max(smallestText / sizes.label, fitting));
   const spread = Math.min(pitches.most, (room.height / scale - around) / count);
@@ -86,7 +93,8 @@ function layoutWith(wanted: number, sheet: Sheet, room: Room, wishes: Wishes, t:
   const beside = hasWords ? textWidth(t('logs.stale'), sizes.small) + 16 : 22;
   const widestName = Math.max(...sheet.lines.map(({ name }) => textWidth(name, sizes.label, true)));
   const names = Math.max(widestName + beside, textWidth(t(sheet.slotName), sizes.small) + 8);
-  const taken = names + (isKeyBeside ? keySize.width : 2);
+  const after = progress === null ? 0 : progressSize.mark + (progress === 'numbers' ? 2 * progressSize.column : 0);
+  const taken = names + after + (isKeyBeside ? keySize.width : 2);
   const free = room.width / scale - taken;
   const { isStacked, columns } = arranged(sheet, { free, canStack: pitch >= pitches.stacked }, wishes, t);
   return {
@@ -98,10 +106,14 @@ function layoutWith(wanted: number, sheet: Sheet, room: Room, wishes: Wishes, t:
     hasWords,
     hasKey,
     isKeyBeside,
+    progress,
     names,
     columns: widened(columns, free).map((each, i, all) => ({ ...each, x: names + widthOfAll(all.slice(0, i)) })),
   };
 }
+
+const progressForm = ({ progress }: Sheet, isWide: boolean): Layout['progress'] =>
+  !progress?.followers.length ? null : isWide ? 'numbers' : 'key';
 
 interface Arrangement {
   readonly isStacked: boolean;

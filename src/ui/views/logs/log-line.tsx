@@ -1,12 +1,14 @@
 // biome-ignore-all lint/a11y/useSemanticElements: SVG has no elements for tables
 // biome-ignore-all lint/a11y/noInteractiveElementToNoninteractiveRole: an SVG group is not interactive
 // biome-ignore-all lint/a11y/noAriaHiddenOnFocusable: these SVG elements take no focus
+
 import type { JSX } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import { textWidth } from '../../../engine/text/text-width';
 import { sizes } from './cell-text';
 import { type Layout, type PlacedColumn, standingOf, widthOfAll } from './layout';
 import { EntryCell, FoldCell, HoleCell, SnapshotCell } from './log-cell';
+import { ProgressMarks, progressText } from './progress-marks';
 import { coveredIn, entryIn, type Line, type Sheet } from './sheet';
 
 interface LogLineProps {
@@ -27,6 +29,8 @@ export function LogLine({ sheet, line, layout, y, ringed, isCutOff }: LogLinePro
   const { row } = line;
   const covered = columns.filter(({ to }) => to <= coveredIn(row));
   const standing = standingOf(line);
+  const follower = layout.progress && sheet.progress?.followers.find(({ id }) => id === row.id);
+  const facts = [line.name, standing && t(standing.id), isCutOff && t('logs.cut'), follower && progressText(follower)];
   const height = pitch * 0.85;
   const contentOf = (column: PlacedColumn): JSX.Element | undefined => {
     const size = { width: column.width, height };
@@ -50,7 +54,7 @@ export function LogLine({ sheet, line, layout, y, ringed, isCutOff }: LogLinePro
   return (
     <g role="row" transform={`translate(0 ${y})`}>
       <g role="rowheader">
-        <title>{[line.name, standing && t(standing.id), isCutOff && t('logs.cut')].filter(Boolean).join(', ')}</title>
+        <title>{facts.filter(Boolean).join(', ')}</title>
         <rect y={-pitch / 2} width={names} height={pitch} fill="transparent" />
       </g>
       {row.snapshot && covered.length > 0 && (
@@ -63,6 +67,7 @@ export function LogLine({ sheet, line, layout, y, ringed, isCutOff }: LogLinePro
           {contentOf(column)}
         </g>
       ))}
+      {follower && <ProgressMarks follower={follower} layout={layout} />}
       <ServerName line={line} layout={layout} />
       {isCutOff && (
         <path
@@ -88,7 +93,7 @@ function ServerName({ line, layout: { names, pitch, hasWords } }: Pick<LogLinePr
   const y = hasWordBelow ? -1 : 6.5;
   return (
     <g className="logs-name" aria-hidden="true" fill={isDown ? 'var(--bad)' : undefined}>
-      <rect x={-1} y={-pitch / 2} width={names} height={pitch} fill="var(--ground)" />
+      <rect x={-1} y={-pitch / 2} width={names - 4} height={pitch} fill="var(--ground)" />
       <text
         y={y}
         fontSize={sizes.label}

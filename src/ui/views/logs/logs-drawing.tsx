@@ -1,5 +1,6 @@
 // biome-ignore-all lint/a11y/useSemanticElements: SVG has no elements for tables
 // biome-ignore-all lint/a11y/noInteractiveElementToNoninteractiveRole: an SVG group is not interactive
+
 import type { JSX, KeyboardEvent } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import { sizes } from './cell-text';
@@ -8,6 +9,7 @@ import { head, type Layout, type PlacedColumn, rangeOf } from './layout';
 import { LogLine } from './log-line';
 import { LogsKey } from './logs-key';
 import type { Rings } from './marks';
+import { ProgressKey } from './progress-marks';
 import { coveredIn, lengthOf, type Sheet } from './sheet';
 
 interface LogsDrawingProps {
@@ -50,6 +52,7 @@ export function LogsDrawing({ sheet, layout, rings, open }: LogsDrawingProps): J
           isCutOff={i > 0 && sheet.lines[i - 1]?.side !== line.side}
         />
       ))}
+      {layout.progress && <ProgressKey sheet={sheet} layout={layout} />}
       {layout.hasKey && <LogsKey sheet={sheet} layout={layout} />}
     </g>
   );

@@ -30,7 +30,7 @@ export function LogsKey({ sheet, layout }: { readonly sheet: Sheet; readonly lay
   const placeOf = (i: number): string => {
     if (isKeyBeside) return `${width - keySize.width + 12} ${(i + 0.5) * keySize.height}`;
     const x = items.slice(0, i).reduce((sum, { text }) => sum + textWidth(text, sizes.small) + sample.width + 16, 0);
-    return `${x} ${height - 10}`;
+    return `${x} ${height - 10 - (layout.progress === 'key' ? keySize.height : 0)}`;
   };
   return (
     <g aria-hidden="true">

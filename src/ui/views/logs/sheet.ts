@@ -32,6 +32,7 @@ export function sheetOf(story: Story<ProtocolTypes>, world: World<ProtocolTypes>
 
 export const isSameSheet = (a: Sheet, b: Sheet): boolean =>
   a.labelId === b.labelId &&
+  JSON.stringify(a.progress) === JSON.stringify(b.progress) &&
   a.lines.length === b.lines.length &&
   a.lines.every(({ name, side, life, role, row }, i) => {
     const other = b.lines[i];

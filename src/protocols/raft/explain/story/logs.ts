@@ -1,11 +1,12 @@
 import { unreachable } from '../../../../engine/kernel/assert';
+import type { LogProgress } from '../../../../engine/kernel/log-progress';
 import type { LogEntry, LogRow, Logs } from '../../../../engine/kernel/story';
-import { nameIn, type World } from '../../../../engine/kernel/world';
+import { nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { cachedRow } from '../../../shared/story';
 import type { Command } from '../../model/commands';
 import { agreeAt, entryAt, lastIndex } from '../../model/log';
 import type { Raft } from '../../model/state';
-import { type Server, stableOf } from '../cluster';
+import { contextOf, leaderOf, type Server, stableOf } from '../cluster';
 import { writeText } from './entry-name';
 import { committedIn, overviewOf } from './overview';
 import { knownTo } from './place';
@@ -16,7 +17,18 @@ export const logs = (world: World<Raft>): Logs => ({
   committedName: say('logs.committed'),
   labelId: 'raft.story.logs.label',
   rows: world.processes.map((server) => rowOf(server, world)),
+  progress: progressIn(world),
 });
+
+function progressIn(world: World<Raft>): LogProgress {
+  const leader = leaderOf(world);
+  const role = leader === null ? null : contextOf(processOf(world, leader))?.role;
+  const followers = world.processes.flatMap(({ id }) => {
+    const peer = role?.type === 'leader' && id !== leader ? role.peers[id] : undefined;
+    return peer ? { id, matchIndex: peer.match, nextIndex: peer.next } : [];
+  });
+  return { leader, followers };
+}
 
 function rowOf(server: Server, world: World<Raft>): LogRow {
   const { log } = stableOf(server);
