@@ -1,11 +1,11 @@
 import type { JSX } from 'react';
 import { describePart } from '../../engine/story/describe-disk';
 import { textWidth } from '../../engine/text/text-width';
+import { wrap } from '../../engine/text/wrap';
 import type { CardProps } from './card-props';
 import { dialOf, hasHeading, insetOf } from './dial';
 import { padlock, pauseBars, Sign } from './pieces';
 import { middleOf } from './row';
-import { wrap } from './wrap';
 
 interface TextLine {
   readonly x: number;

@@ -3,6 +3,7 @@ import type { Translate } from '../../../engine/i18n/translator';
 import type { Exchange } from '../../../engine/messages/exchange-types';
 import { mostRows } from '../../../engine/messages/rows';
 import type { MessageScene } from '../../../engine/messages/scene-types';
+import { escaped } from '../../../engine/text/markup';
 import { chapterRanges } from '../../../engine/trace-formats/chapter-ranges';
 import type { StepRange } from '../../../engine/trace-formats/step-range';
 import { inParts } from '../../../ui/hooks/in-parts';
@@ -11,7 +12,6 @@ import { loadExchange, messageRows } from '../../../ui/views/messages/message-ro
 import type { Easel } from './easel';
 import { printer } from './printed';
 import type { StagePart } from './stage-svg';
-import { escaped } from './svg-node';
 
 export interface ChapterDiagram extends StepRange {
   /** Its heading and its rows. Empty if its lanes are. */

@@ -6,6 +6,8 @@ import type { Cell, Claim, Tally } from '../../../engine/kernel/story';
 import type { AnyWorld } from '../../../engine/runs/any-trace';
 import { worldOf } from '../../../engine/runs/selectors';
 import { protocolNameIn } from '../../../engine/story/protocol-name';
+import { fontFace, narrowSans } from '../../../engine/text/fonts';
+import { escaped } from '../../../engine/text/markup';
 import { PrintedBand } from '../../../ui/band/printed-band';
 import { keyMarks, keyName, markView } from '../../../ui/caption/key-marks';
 import { QuorumMarks } from '../../../ui/caption/quorum-marks';
@@ -14,9 +16,8 @@ import type { PrintedView } from '../../../ui/layout/printed-view';
 import { paintOf } from '../../../ui/stage/era-colour';
 import { shownTally } from '../../../ui/stage/places-of';
 import type { Easel } from './easel';
-import { fontFace, narrowSans, type PrintLook, printer } from './printed';
+import { type PrintLook, printer } from './printed';
 import type { StagePart } from './stage-svg';
-import { escaped } from './svg-node';
 import { writesIn } from './writes-in';
 
 export interface Sheet extends Pick<StagePart, 'entry' | 'trace'> {

@@ -4,6 +4,7 @@ import type { Claim } from '../../../engine/kernel/story';
 import { toArray } from '../../../engine/kernel/vector';
 import { worldOf } from '../../../engine/runs/selectors';
 import { stepAt } from '../../../engine/runs/timeline';
+import { escaped } from '../../../engine/text/markup';
 import type { StepRange } from '../../../engine/trace-formats/step-range';
 import { withFullStop } from '../../../state/player/story/own-acts';
 import { inParts } from '../../../ui/hooks/in-parts';
@@ -14,7 +15,6 @@ import { type Sheet, sheetOf } from './handout-sheet';
 import type { OtherBranch, TypedLink } from './handout-texts';
 import { chaptersIn, keyMoments, type Line, linesOf } from './key-moments';
 import type { StagePart } from './stage-svg';
-import { escaped } from './svg-node';
 import type { Work } from './work';
 
 export interface HandoutInput extends StagePart, Sheet {

@@ -1,16 +1,13 @@
 import { createElement, type ReactElement } from 'react';
 import type { Translate } from '../../../engine/i18n/translator';
 import { WordsContext } from '../../../engine/i18n/use-words';
+import { fontFace, narrowSans } from '../../../engine/text/fonts';
 import type { Box } from '../../../ui/layout/box';
 import { type PictureTheme, variablesOf } from './colours';
 import type { Easel } from './easel';
 import { paint } from './paint';
 import { readStyles } from './style-rules';
 import { readMarkup, type SvgNode, writeMarkup } from './svg-node';
-
-/** Some programs ignore a font in a file. Of the usual fonts, Arial is closest to the width for which the page places its texts. */
-export const narrowSans =
-  "'Source Sans 3', Arial, 'Liberation Sans', 'Noto Sans', 'Noto Sans SC', 'Microsoft YaHei', system-ui, 'DejaVu Sans', sans-serif";
 
 const mono = "'DejaVu Sans Mono', Menlo, Consolas, 'Noto Sans Mono', 'Noto Sans SC', monospace";
 
@@ -20,9 +17,6 @@ export interface PrintLook {
   /** The font of the page as a data URL, because a picture loads nothing. */
   readonly font?: string | null;
 }
-
-export const fontFace = (font: string): string =>
-  `@font-face { font-family: 'Source Sans 3'; src: url(${font}) format('woff2'); font-weight: 400 700; }`;
 
 /** Several drawings of one width stand below each other. */
 type Drawing = ReactElement | ReactElement[];

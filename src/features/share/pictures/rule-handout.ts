@@ -6,6 +6,7 @@ import type { Claim } from '../../../engine/kernel/story';
 import { placeAt } from '../../../engine/runs/place-at';
 import { currentTrace, worldAtPlayhead } from '../../../engine/runs/selectors';
 import type { Moment } from '../../../engine/runs/two-runs';
+import { escaped } from '../../../engine/text/markup';
 import { momentsIn, stopsOfPair } from '../../../state/page/compare/lock-step';
 import type { Pair } from '../../../state/page/compare/pair';
 import type { PlayerState } from '../../../state/player/contract';
@@ -18,7 +19,6 @@ import { toldTallies } from '../../compare/ui/told-tallies';
 import type { ChapterDiagram } from './chapter-diagrams';
 import type { Easel } from './easel';
 import { type Sheet, sheetOf } from './handout-sheet';
-import { escaped } from './svg-node';
 
 /** Half a sheet is about as wide as a phone. */
 const half = layoutOf({

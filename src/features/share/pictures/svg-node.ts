@@ -1,3 +1,5 @@
+import { escaped } from '../../../engine/text/markup';
+
 export interface SvgNode {
   readonly name: string;
   readonly attributes: Readonly<Record<string, string>>;
@@ -41,17 +43,6 @@ export function writeMarkup(node: SvgNode | string): string {
   const gap = children.some((child) => typeof child === 'string' || child.name === 'tspan') ? '' : '\n';
   return `<${start}>${gap}${children.map(writeMarkup).join(gap)}${gap}</${name}>`;
 }
-
-/** XML cannot contain these at all: controls, two non-characters, and the half of a pair that is left if a text is cut. */
-const notInXml = /(?![\t\n\r])[\p{Cc}\p{Cs}\ufffe\uffff]/gu;
-
-export const escaped = (text: string): string =>
-  text
-    .replace(notInXml, '\ufffd')
-    .replaceAll('&', '&amp;')
-    .replaceAll('<', '&lt;')
-    .replaceAll('>', '&gt;')
-    .replaceAll('"', '&quot;');
 
 const named: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', quot: '"', apos: "'", nbsp: '\u00a0' };
 

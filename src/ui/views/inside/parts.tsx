@@ -1,6 +1,6 @@
 import { createContext, type JSX, type ReactNode, use } from 'react';
 import { cutTo, textWidth } from '../../../engine/text/text-width';
-import { wrap } from '../../stage/wrap';
+import { wrap } from '../../../engine/text/wrap';
 import { colours, type Look, looks } from './colours';
 import { type Canvas, canvases } from './sheet';
 

@@ -1,4 +1,4 @@
-import { cutTo, textWidth } from '../../engine/text/text-width';
+import { cutTo, textWidth } from './text-width';
 
 /** A line can end after a space or a Chinese character, before a slash, and between the words of `NodeDeleted`. */
 const upToBreak = /.*?(?:[ \u2e80-\uffef](?![ ，”])|.(?=\/)|[a-z](?=[A-Z])|.$)/gsu;
