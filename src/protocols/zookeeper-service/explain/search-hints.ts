@@ -11,7 +11,7 @@ export const toolOf = (name: string): Tool => ({
 });
 
 export const searchHints: SearchHints = {
-  tools: ['processors', 'console', 'consistency', 'tree', 'zoo-cfg'].map(toolOf),
+  tools: ['console', 'consistency', 'tree', 'zoo-cfg'].map(toolOf),
   introductions: ['question:what-zookeeper-is', 'background:uses-and-guarantees'],
   terms: {
     'background:base': 'eventual consistency, soft state, 最终一致性',

@@ -3,11 +3,8 @@ import { panels as ofAgreement } from '../../zookeeper/panels';
 import { toolOf } from '../explain/search-hints';
 import { ConsistencyDialog } from './consistency/consistency-dialog';
 import { ShowConsole } from './console/show-console';
-import { RecipePanel, ThreadsPanel, WatchesPanel } from './inspector/client-panels';
-import { OpenProcessors, ProcessorsPanel } from './inspector/processors-panel';
-import { clientPanel, serverPanel, servicePanel, withoutClients } from './inspector/service-panel';
-import { SessionsPanel } from './inspector/sessions-panel';
-import { StartUpPanel } from './inspector/start-up-panel';
+import { RecipePanel } from './inspector/recipe-panel';
+import { clientPanel, withoutClients } from './inspector/service-panel';
 import { TreeDialog } from './inspector/tree-dialog';
 import { needingClients, needingZooKeeper } from './service-run';
 import { ZooCfgDialog } from './zoo-cfg/zoo-cfg-dialog';
@@ -17,17 +14,9 @@ const tool = (name: string, component: NonNullable<Overview['component']>): Over
   component,
 });
 
-export const overview = tool(
-  'processors',
-  needingClients('processors', OpenProcessors, ['C1 create /a v', 'run until leader sends PROPOSAL']),
-);
+export const overview = null;
 export const panels: readonly ProtocolPanel[] = [
-  serverPanel('sessions', SessionsPanel),
-  serverPanel('processors', ProcessorsPanel),
-  servicePanel('start-up', StartUpPanel),
   ...ofAgreement.map(withoutClients),
-  clientPanel('threads', ThreadsPanel),
-  clientPanel('watches', WatchesPanel),
   clientPanel('recipe', RecipePanel),
 ];
 export const tools: readonly Overview[] = [

@@ -50,18 +50,16 @@ export function useStart(): (setup: Setup<Service>, lines?: readonly string[]) =
 
 interface OfferProps {
   readonly reason: Sentence;
-  /** What the new cluster does first. */
-  readonly lines?: readonly string[];
   readonly onStarted?: () => void;
 }
 
 /** Says why no client can join the current run, and offers a new cluster that has clients. */
-export function NewClusterOffer({ reason, lines = [], onStarted }: OfferProps): JSX.Element {
+export function NewClusterOffer({ reason, onStarted }: OfferProps): JSX.Element {
   const t = useWords();
   const page = usePageStore();
   const start = useStart();
   const begin = (): void => {
-    start(usualSetup(), ['run settled', ...lines]);
+    start(usualSetup(), ['run settled']);
     currentState(page).seekStep(currentState(page).scriptEnd);
     onStarted?.();
   };
@@ -75,11 +73,8 @@ export function NewClusterOffer({ reason, lines = [], onStarted }: OfferProps): 
   );
 }
 
-/**
- * The search finds a dialog during any run. If that run has no clients, the dialog offers to add one. Without `lines`, there is
- * nothing to see yet, so the console opens.
- */
-export const needingClients = (name: string, Tool: ComponentType, lines: readonly string[] = []) =>
+/** The search finds a dialog during any run. If that run has no clients, the dialog offers to add one, and then opens the console. */
+export const needingClients = (name: string, Tool: ComponentType) =>
   function WithClients(): JSX.Element {
     const t = useWords();
     const page = usePageStore();
@@ -88,25 +83,24 @@ export const needingClients = (name: string, Tool: ComponentType, lines: readonl
     const canJoin = usePlayer(({ entry }) => entry.clients !== undefined);
     const hasClients = usePlayer((state) => Boolean(serviceTrace(currentTrace(state))?.setup.config.clients.length));
     if (hasClients && !isAdding) return <Tool />;
-    const goOn = (): void => page.getState().openDialog(lines.length > 0 ? `overview-${name}` : 'overview-console');
+    const goOn = (): void => page.getState().openDialog('overview-console');
     const add = async (): Promise<void> => {
       setAdding(true);
       const added = await currentState(page).addClient();
       setAdding(false);
       if (!added.ok) return setRefusal(added);
-      if (lines.length > 0) for (const line of ['run settled', ...lines]) currentState(page).command(line);
       goOn();
     };
     const reason = refusal?.reason ?? { id: 'refused.noClients', values: {} };
     return (
       <Dialog id="no-clients" title={t(`zookeeper.service.panel.${name}`)}>
         {!canJoin || refusal?.offersCluster ? (
-          <NewClusterOffer reason={reason} lines={lines} onStarted={goOn} />
+          <NewClusterOffer reason={reason} onStarted={goOn} />
         ) : (
           <>
             <p role="status">{t(reason)}</p>
             <Button kind="primary" disabled={isAdding} onClick={add}>
-              {t(lines.length > 0 ? 'zookeeper.service.join.addAndWrite' : 'zookeeper.service.join.add')}
+              {t('zookeeper.service.join.add')}
             </Button>
           </>
         )}

@@ -104,7 +104,7 @@ describe('the inspector', () => {
         ([, id]) => id ?? '',
       );
     expect(tabs([])).toEqual(['log', 'state']);
-    expect(tabs(zooKeeperPanels)).toEqual(['votes', 'log', 'disk', 'state']);
+    expect(tabs(zooKeeperPanels)).toEqual(['log', 'disk', 'state']);
   });
 
   it('keeps an arrow lit while its sentence lasts, and not for ever', () => {

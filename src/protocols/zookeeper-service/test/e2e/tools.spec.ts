@@ -83,7 +83,7 @@ test('the panels, the history and zoo.cfg are accessible, and a wrong zoo.cfg is
   await page.goto('/#scenario=session-stale-read');
   await expect(stage(page)).toBeVisible();
   await toEnd(page);
-  for (const tab of ['sessions', 'processors', 'votes']) {
+  for (const tab of ['log', 'disk']) {
     await page.locator(`#inspector-tab-${tab}`).click();
     expect(await violationsIn(page, { part: '[data-testid=inspector]' }), tab).toEqual([]);
   }
