@@ -1,0 +1,107 @@
+import type { Act } from '../../kernel/act';
+import type { Sentence } from '../../kernel/describe';
+import type { StepIndex } from '../../kernel/ids';
+import type { ProtocolTypes } from '../../kernel/protocol';
+import type { Claim } from '../../kernel/story';
+import { at, lowerBound, slice, toArray } from '../../kernel/vector';
+import { type KeyScene, keyScenes, keySentencesOf, restingScene } from '../../story/key-scenes';
+import { isNote } from '../../story/notes';
+import type { Scene, Telling } from '../../story/telling';
+import { withoutHandling } from '../../story/without-handling';
+import { isIn, type StepRange } from '../step-range';
+import { actSentence } from './act-sentence';
+import { joined } from './markdown';
+import type { ReportedRun } from './reported-run';
+
+/** An act, and what follows up to the next one. */
+export interface Episode {
+  /** Null for what happens before the first act. */
+  readonly act: (SummaryLine & { readonly isFault: boolean }) | null;
+  readonly lines: readonly SummaryLine[];
+  /** How it ends, in at most two sentences. Empty if the story says nothing after the act. */
+  readonly outcome: readonly Sentence[];
+}
+
+export interface SummaryLine extends Pick<Claim, 'says' | 'because' | 'tone'> {
+  readonly step: StepIndex;
+}
+
+interface DoneAct {
+  readonly act: Act<ProtocolTypes>;
+  readonly step: StepIndex;
+  readonly says: Sentence;
+}
+
+/** The acts in a range, each with its key sentences. It uses no scene after the range. */
+export function summaryOf(run: ReportedRun, telling: Telling, range: StepRange): readonly Episode[] {
+  const { scenes } = withoutHandling(telling);
+  const table = keySentencesOf(run.entry.story, run.trace.setup);
+  const positionOf = (first: number): number => lowerBound(scenes, ({ step }) => step >= first);
+  const between = (from: number, end = range.to + 1): readonly Scene[] => [
+    ...slice(scenes, positionOf(from), positionOf(end)),
+  ];
+  const acts = actsIn(run, range, between(range.from));
+  return [null, ...acts].flatMap((done, i): Episode | [] => {
+    const keys = keyScenes(between(done?.step ?? range.from, acts[i]?.step), table);
+    if (done === null) return keys.length === 0 ? [] : { act: null, ...courseOf(keys, telling) };
+    const own = keys[0] && tellsAct(keys[0], done) ? keys[0] : undefined;
+    const line: SummaryLine = own ? lineOf(own) : { step: done.step, says: done.says, because: null, tone: 'plain' };
+    return { act: { ...line, isFault: isFault(done.act) }, ...courseOf(keys, telling, own) };
+  });
+}
+
+/** The last fault and its outcome before any further act. Without a fault, the last act. Null if there is none. */
+export function defaultTitle(summary: readonly Episode[], words: ReportedRun['words']): string | null {
+  const { act, outcome = [] } = summary.findLast((each) => each.act?.isFault) ?? summary.at(-1) ?? {};
+  return act ? sentencesText([act.says, ...outcome], words) : null;
+}
+
+/** A request has no full stop, but needs one before another sentence. */
+export const sentencesText = (sentences: readonly (Sentence | null)[], words: ReportedRun['words']): string =>
+  joined(
+    sentences
+      .flatMap((sentence) => (sentence ? words(sentence) : []))
+      .map((text, i, all) =>
+        i === all.length - 1 || /[.?!。？！]”?$/.test(text) ? text : words('export.report.sentence', { text }),
+      ),
+  );
+
+/** Of several acts that one sentence tells, such as all repairs at once, only the last remains. */
+function actsIn(run: ReportedRun, range: StepRange, scenes: readonly Scene[]): readonly DoneAct[] {
+  const groups = scenes.filter(({ claim }) => claim.firstStep !== undefined && !isNote(claim));
+  return toArray(run.trace.interventions).flatMap(({ act, step }) => {
+    const isGrouped = groups.some(({ claim }) => Number(claim.firstStep) <= step && step < Number(claim.step));
+    const says = isIn(range, step) && !isGrouped ? actSentence(run, act, step) : null;
+    if (says === null) return [];
+    // In the table of steps, a column names the process that gets a request.
+    return { act, step, says: act.type === 'request' ? { ...says, id: 'export.report.requestTo' } : says };
+  });
+}
+
+/** The story passes over an act if it has something more important to say. */
+function tellsAct({ step, claim }: Scene, { act, ...done }: DoneAct): boolean {
+  if (step !== done.step || claim.step !== step || isNote(claim) || claim.tone === 'broken') return false;
+  const isOwn = 'process' in act && claim.actor === act.process;
+  return claim.kind === `act.${act.type}` || claim.firstStep !== undefined || isOwn;
+}
+
+/** It ends with the sentence that a pause would show, and so with a reason. */
+function courseOf(keys: readonly KeyScene[], { periods }: Telling, own?: KeyScene): Omit<Episode, 'act'> {
+  const last = keys.at(-1);
+  const end = last && restingScene(last);
+  if (end === undefined || end === own?.whole) return { lines: [], outcome: [] };
+  const earlier = keys.filter((key) => key !== own && key.whole !== end);
+  // The last sentence can be about a straggler. Alone, it would hide that the others have a new leader.
+  const period = at(periods, lowerBound(periods, (each) => each.at > end.at) - 1);
+  const point =
+    end.claim.tone === 'broken' ? undefined : earlier.find((key) => key.at === period?.at && key.claim.isKey);
+  return { lines: [...earlier, end].map(lineOf), outcome: [...(point ? [point.claim.says] : []), end.claim.says] };
+}
+
+const lineOf = ({ step, claim: { says, because, tone } }: Scene): SummaryLine => ({ step, says, because, tone });
+
+function isFault(act: Act<ProtocolTypes>): boolean {
+  if ('factor' in act) return act.type === 'skew' ? act.factor !== 1 : act.factor > 1;
+  if (act.type === 'loss') return act.share > 0;
+  return ['crash', 'die', 'pause', 'wipe', 'partition', 'cut', 'drop', 'delay', 'duplicate'].includes(act.type);
+}
