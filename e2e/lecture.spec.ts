@@ -31,6 +31,7 @@ test('a lecturer adapts a lesson, adds a broken run and questions, and presents 
   await page.keyboard.press('End');
   await crash(page, 'S4');
   await page.getByTestId('add-to-lecture').click();
+  await expect(page.getByTestId('lecture-headline')).toHaveValue(/S4/);
   await page.getByTestId('lecture-headline').fill('My crash');
   await page.getByTestId('lecture-take').click();
   await expect(stops(page).nth(1)).toContainText('My crash', patiently);

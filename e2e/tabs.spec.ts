@@ -37,6 +37,9 @@ test('a phone has the protocols and their variants in the menu of the title', as
   await title.click();
   await page.getByTestId('protocol-saga').click();
   await expect(title).toHaveText('Saga');
+  await page.getByRole('button', { name: 'Views' }).click();
+  await expect(page.getByRole('tabpanel', { name: 'Messages' })).toBeVisible();
+  await page.getByRole('button', { name: 'Views' }).click();
   await title.click();
   await page.getByTestId('choose-tcc-confirms').click();
   await expect(title).toHaveText('TCC');

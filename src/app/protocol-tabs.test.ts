@@ -4,12 +4,14 @@ import { entries } from '../cli/entries';
 import { shippedScenarios } from '../cli/shipped';
 import { toArray } from '../engine/kernel/vector';
 import { currentTrace } from '../engine/runs/selectors';
+import { chooseView } from '../state/page/chosen-view';
 import { createPage } from '../state/page/create-page';
 import { openTab, playAlone } from '../state/page/open-tab';
 import { startOver } from '../state/page/start-over';
 import { createPlayer } from '../state/player/create-player';
 import { stillClock } from '../state/player/player-fixture';
 import { sourceOf } from '../state/player/source-fixture';
+import { viewOn } from '../ui/band/shown-view';
 import { protocolTabs } from './protocol-tabs';
 
 const ids = protocolTabs.flatMap(({ healthyRun, variants }) => [healthyRun, ...variants]);
@@ -26,6 +28,16 @@ it('gives every protocol one tab', () => {
   expect(protocolTabs.flatMap(({ protocols }) => protocols).sort()).toEqual(
     entries.map(({ protocol }) => protocol.id).sort(),
   );
+});
+
+it.each(protocolTabs)('$name has its own first view, until the user chooses one', ({ healthyRun, protocols }) => {
+  const player = createPlayer({ entries, scenarios }, stillClock(), { scenario: healthyRun });
+  const viewAfter = (choice) => {
+    chooseView(choice, player.getState().entry);
+    return viewOn(createPage(player));
+  };
+  const first = ['zookeeper', 'raft'].includes(protocols[0]) ? 'states' : 'messages';
+  expect(['time', null].map(viewAfter)).toEqual(['time', first]);
 });
 
 it.each(protocolTabs)('$name plays one request, keeps the acts of the user, and starts over', (tab) => {

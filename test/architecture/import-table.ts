@@ -150,7 +150,7 @@ const table: Readonly<Record<string, readonly string[]>> = {
   'features/course/ui/lesson/typeset': [...engine('kernel lessons'), 'temml', '@fontsource/stix-two-math'],
   'features/course/ui/pdf/pdfjs': ['ui', 'pdfjs-dist'],
   'features/lecture/model': [
-    ...engine('kernel scenario runs story questions lessons sharing'),
+    ...engine('kernel scenario runs story trace-formats questions lessons sharing'),
     ...models('practice'),
     'valibot',
   ],

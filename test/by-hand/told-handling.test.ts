@@ -3,7 +3,7 @@ import { createTranslator } from '../../src/engine/i18n/translator';
 import { toArray } from '../../src/engine/kernel/vector';
 import { wholeRun } from '../../src/engine/trace-formats/step-range';
 import { stretchPlayer } from '../../src/features/course/ui/picture/stretch-player';
-import { headlineAt, stretchUpTo } from '../../src/features/lecture/model/new-stops';
+import { defaultHeadline, stretchUpTo } from '../../src/features/lecture/model/new-stops';
 import { chaptersIn } from '../../src/features/share/pictures/key-moments';
 import { deliverOldest } from '../../src/state/player/acts/by-hand';
 import { stillClock } from '../../src/state/player/player-fixture';
@@ -29,7 +29,7 @@ it.each([
 
   const stretch = stretchUpTo(state(), 0);
   const stop = stretchPlayer(stretch, false, { language: 'en', clock: stillClock() }).getState;
-  expect(headlineAt(stretch, t)).not.toMatch(handling);
+  expect(defaultHeadline(stretch, t)).not.toMatch(handling);
   expect(handlingIn(scenesOf(stop()))).toEqual([]);
   deliverOldest(stop());
   expect(handlingIn(scenesOf(stop()))).toHaveLength(1);

@@ -13,7 +13,7 @@ import { withAnswer, withPlaying } from '../../src/features/lecture/model/answer
 import { withStopMoved, withText } from '../../src/features/lecture/model/lecture';
 import { packLecture, unpackLecture } from '../../src/features/lecture/model/lecture-link';
 import { lectureMarkdown } from '../../src/features/lecture/model/lecture-markdown';
-import { offeredQuestions, openQuestion } from '../../src/features/lecture/model/new-stops';
+import { defaultHeadline, offeredQuestions, openQuestion } from '../../src/features/lecture/model/new-stops';
 import { lectureOf, performAlone, performSource } from '../../src/features/lecture/model/open-lecture';
 import { lineOf, readTyped, withNotes, withRemark } from '../../src/features/lecture/model/typed-text';
 import { performedOnce } from './performed-once';
@@ -44,6 +44,19 @@ it.each(lessons)('a lecture from $id shows the same stops, also in reverse order
   const { title, sources, stops } = reopened({ ...lecture, stops: lecture.stops.toReversed() });
   expect([title, sources]).toEqual([lesson.title, lesson.sources]);
   expect(stops.toReversed().map(shownIn)).toEqual(performed.stops.map(shownIn));
+});
+
+it.each([
+  ['from here; crash S3; until settled', 'S3 dies.'],
+  ['run 1s; from here; crash S3; until settled', 'S3 dies.'],
+  ['from here; S1 create /a "1"; until settled; crash S1; until settled; start S1', 'S1 dies.'],
+  ['crash S1; until settled; from here; S2 create /a "1"; until settled', 'A client asks S2: create /a'],
+  ['crash S3; from here; until settled', 'S2 notices that S3 is down.'],
+  ['crash S3; from here', 'S3 dies.'],
+])('the headline of a new stop names its act, and not its end: %s', (lines, headline) => {
+  const text = `## watch: One.\n~~~stage\nopen {servers: 3}\nuntil settled\n${lines.replaceAll('; ', '\n')}\n~~~\n`;
+  const [{ stretch }] = performSource({ file: 'own.md', text }, library).value.stops;
+  expect(defaultHeadline(stretch, createTranslator('en'))).toBe(headline);
 });
 
 describe('a lecture about a crash', () => {

@@ -1,5 +1,6 @@
 import { type Instant, instant } from '../kernel/ids';
 import { slice } from '../kernel/vector';
+import { lastStep, stepAt } from '../runs/timeline';
 import type { Stretch } from './staging';
 
 /** The instant of the first picture of a stretch. The processes that start with the run are running in it. */
@@ -12,4 +13,15 @@ export function shownStart({ trace, from, to }: Stretch): Instant {
       start = Math.max(start, at);
   }
   return instant(Math.min(start, to));
+}
+
+/** The steps of a stretch, including both ends. If there are none, `from` is greater than `to`. */
+export function shownSteps(stretch: Stretch): { readonly from: number; readonly to: number } {
+  const [start, to] = [shownStart(stretch), lastStep(stretch.trace)];
+  const before = start < stretch.to ? stepAt(stretch.trace, start) : to;
+  // After a wait, an act has the very instant at which its stretch begins.
+  const isOwn = [...slice(stretch.trace.interventions)].some(
+    ({ step, at }) => step === before && at === stretch.from && at === start,
+  );
+  return { from: isOwn ? before : before + 1, to };
 }

@@ -3,16 +3,18 @@ import { rewind } from '../../../engine/kernel/run';
 import { last } from '../../../engine/kernel/vector';
 import { noRun, type Phrase } from '../../../engine/lessons/lesson';
 import type { PerformedStop } from '../../../engine/lessons/perform-lesson';
+import { shownSteps } from '../../../engine/lessons/shown-start';
 import type { Picture, Stretch } from '../../../engine/lessons/staging';
 import type { StopText } from '../../../engine/lessons/stop-text';
 import type { AnyTrace } from '../../../engine/runs/any-trace';
 import { foresee } from '../../../engine/runs/foresee';
 import type { MadeRun } from '../../../engine/runs/made-run';
 import { currentTrace } from '../../../engine/runs/selectors';
-import { endOf } from '../../../engine/runs/timeline';
+import { endOf, lastStep } from '../../../engine/runs/timeline';
 import { tell } from '../../../engine/story/telling';
 import { factsOfView } from '../../../engine/story/view-facts';
 import { withoutHandling } from '../../../engine/story/without-handling';
+import { summaryOf } from '../../../engine/trace-formats/report/summary';
 import { type Speech, type Wording, worded } from '../../practice/model/exercise';
 import { type LiveExercise, type LiveRun, liveExercise } from '../../practice/model/live';
 import type { LectureStop } from './lecture';
@@ -31,10 +33,14 @@ export function stretchUpTo(run: MadeRun, from: Instant): Stretch {
   return { entry: run.entry, trace, from: instant(Math.min(from, to)), to };
 }
 
-/** What the story says at the end of a stretch. */
-export function headlineAt({ entry, trace }: Stretch, words: Speech['words']): string {
-  const scene = last(withoutHandling(tell(trace, entry.story)).scenes);
-  return scene ? words(scene.claim.says) : '';
+/** The first fault of a stretch, else its first act, else the sentence that it begins with. Its end would give the outcome away. */
+export function defaultHeadline(stretch: Stretch, words: Speech['words'], from = shownSteps(stretch).from): string {
+  const { entry, trace } = stretch;
+  const telling = withoutHandling(tell(trace, entry.story));
+  const summary = summaryOf({ entry, trace, words }, telling, { from, to: lastStep(trace) });
+  const acts = summary.flatMap(({ act }) => act ?? []);
+  const line = acts.find(({ isFault }) => isFault) ?? acts[0] ?? summary[0]?.lines[0] ?? last(telling.scenes)?.claim;
+  return line ? words(line.says) : '';
 }
 
 const phrasesOf = (text: string): readonly Phrase[] => (text === '' ? [] : [{ text, style: 'plain' }]);

@@ -14,7 +14,7 @@ import { toldRun } from '../../../state/player/story/told-run';
 import { useShownView } from '../../../ui/band/shown-view';
 import { Button, Field, Select } from '../../../ui/controls';
 import { Dialog } from '../../../ui/controls/dialog';
-import { headlineAt, pairStop, stretchUpTo, watchStop } from '../model/new-stops';
+import { defaultHeadline, pairStop, stretchUpTo, watchStop } from '../model/new-stops';
 import { addStop, beginLecture } from './lecture-actions';
 import { newestFirst } from './lecture-store';
 import { ProblemLine } from './problem-line';
@@ -44,7 +44,7 @@ export function AddDialog(): JSX.Element {
   const lectures = new Map(newestFirst(desk.store.getState()));
   const edited = desk.main.getState().editing?.id ?? fresh;
   const [id, setId] = useState(lectures.has(edited) ? edited : ([...lectures.keys()][0] ?? fresh));
-  const [headline, setHeadline] = useState(() => headlineAt(stretch, t));
+  const [headline, setHeadline] = useState(() => defaultHeadline(stretch, t));
   const [problem, setProblem] = useState<Diagnostic | null>(null);
   const add = (event: FormEvent): void => {
     event.preventDefault();

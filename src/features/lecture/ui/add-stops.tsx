@@ -9,7 +9,7 @@ import { Button } from '../../../ui/controls';
 import type { Progress } from '../../course/ui/picture/stretch-player';
 import { type LectureStop, shownText } from '../model/lecture';
 import {
-  headlineAt,
+  defaultHeadline,
   type Moment,
   offeredQuestions,
   openQuestion,
@@ -80,7 +80,8 @@ function FromMoment({ progress, shown, last, now }: Playhead): JSX.Element {
   const goOn = (): void => {
     const { stretch: past, picture } = after();
     const stretch = progress === 'own' ? past : sequelTo(past, foresee(past.trace, past.entry));
-    insertStops(editing, [watchStop({ stretch, picture }, headlineAt(stretch, t))]);
+    const firstStep = (progress === 'own' ? shown : last).trace.steps.length;
+    insertStops(editing, [watchStop({ stretch, picture }, defaultHeadline(stretch, t, firstStep))]);
   };
   const ask = (): void => {
     // A question in the middle of the stop must come before it.
