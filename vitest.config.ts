@@ -36,7 +36,6 @@ const long = [
   'src/protocols/*/test/cards.test.{ts,tsx}',
   'src/protocols/*/test/{comparison,questions-words,commit-words,live-znodes}.test.ts',
   'src/protocols/*/panels/comparison/*-text.test.ts',
-  'src/features/share/pictures/handout.test.ts',
   'src/state/page/*/{put-beside,speaker-notes}.test.ts',
   // They read large inputs, start many processes, or build the project.
   'test/{input/limits,real-logs/command,real-logs/one-log,trace-formats/replay,scenarios/formats}.test.ts',

@@ -111,6 +111,7 @@ export async function exported(
   kind: 'trace' | 'facts' | 'scenario',
 ): Promise<{ readonly name: string; readonly text: string }> {
   await pressInHeader(page, 'open-export');
+  await page.getByTestId('export-tab-steps').click();
   if (kind !== 'trace') await page.getByTestId('export-more').click();
   const [download] = await Promise.all([page.waitForEvent('download'), page.getByTestId(`export-${kind}`).click()]);
   await page.getByTestId('dialog-export').press('Escape');

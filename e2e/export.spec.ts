@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { command, exported, inWorkbench, openPage, pick, stepNumber, toEnd } from './ensemble-page';
 import {
@@ -12,7 +12,6 @@ import {
   readSvg,
   saved,
 } from './export-files';
-import { openPair } from './pair-page';
 import { expect, test } from './test';
 
 test.use(inWorkbench);
@@ -89,12 +88,11 @@ test('the stage exports as SVG and PNG, in both themes', async ({ page }) => {
   expect(image.bytes.length).toBeGreaterThan(10_000);
 });
 
-test('pictures and handouts have the view on the screen, or any other', async ({ page }) => {
+test('pictures have the view on the screen, or any other', async ({ page }) => {
   await openPage(page);
   await toEnd(page);
   await page.getByTestId('view-znodes').click();
   await openExport(page);
-  expect((await saved(page, 'handout')).text.match(/>zookeeper</g)).toHaveLength(6);
   await chooseFigure(page, 'screen');
   const signs = {
     states: 'discovery',
@@ -147,10 +145,6 @@ test('the preview is the figure of the view on the screen, on white, and the use
   const blank = await saved(page, 'svg');
   expect(blank.name).toMatch(/\.1-\d+\.messages\.blank\.svg$/);
   expect(blank.text).not.toContain('vote S5');
-  await page.getByTestId('export-tab-handout').click();
-  await page.getByTestId('export-view').selectOption('messages');
-  expect((await saved(page, 'handout')).text.match(/<figure>/g)).toHaveLength(1);
-  await chooseFigure(page, 'messages');
   await chooseSteps(page, 9, 2);
   await expect(page.getByTestId('export-preview')).toContainText('Choose two steps');
 });
@@ -187,43 +181,6 @@ test('an animation has the announced frames, shows progress, and can be cancelle
   expect(seconds).toBeLessThan((4 * delays.reduce((sum, delay) => sum + delay, 0)) / 100);
 });
 
-test('a handout works as a single file without a network', async ({ page, context }) => {
-  await openPage(page);
-  await toEnd(page);
-  await openExport(page);
-  await expect(page.getByTestId('export-view')).toHaveCount(0);
-  await page.getByTestId('export-tab-handout').click();
-  await page.getByTestId('export-view').selectOption('none');
-  const { path, name, text } = await saved(page, 'handout');
-  expect(name).toBe('ensemble-main-job.handout.html');
-  expect(text).not.toMatch(/<script|\ssrc=|<link|@import|url\((?!data:)/);
-  const reader = await context.newPage();
-  const asked: string[] = [];
-  reader.on('request', (request) => asked.push(request.url()));
-  const file = `${path}.html`;
-  copyFileSync(path, file);
-  await reader.goto(`file://${file}`);
-  expect(asked.filter((url) => !url.startsWith('data:'))).toEqual([`file://${file}`]);
-  await expect(reader.locator('ol > li').first()).toContainText('Who leads?');
-  const moments = reader.locator('main > section');
-  await expect(moments).toHaveCount(6);
-  for (const moment of await moments.all()) {
-    expect((await moment.locator('h2').textContent())?.length).toBeGreaterThan(5);
-    expect((await moment.locator('svg').first().boundingBox())?.height).toBeGreaterThan(60);
-  }
-  const pages = (await reader.pdf({ preferCSSPageSize: true })).toString('latin1').match(/\/Type\s*\/Page\b/g);
-  expect(pages).toHaveLength(2);
-});
-
-test('a handout is in the reader’s language', async ({ page }) => {
-  await openPage(page, { language: 'zh-CN' });
-  await toEnd(page);
-  await openExport(page);
-  const { text } = await saved(page, 'handout');
-  expect(text).toContain('<html lang="zh-CN">');
-  expect(text).toMatch(/<h2>.*\p{Script=Han}/u);
-});
-
 test('the range of steps starts at the playhead, and a wrong one shows an error', async ({ page }) => {
   await openPage(page);
   await toEnd(page);
@@ -233,6 +190,7 @@ test('the range of steps starts at the playhead, and a wrong one shows an error'
   await page.getByTestId('export-from-here').click();
   await expect(page.getByTestId('export-from')).toHaveValue(String(step));
   await page.getByTestId('export-from').fill(String(step + 7));
+  await page.getByTestId('export-tab-steps').click();
   await page.getByTestId('export-csv').click();
   await expect(page.getByRole('alert')).toContainText('Choose two steps of this run');
   // A picture of one moment has no range.
@@ -249,6 +207,7 @@ test('the steps export as text and as a time line', async ({ page, context }) =>
   await openExport(page);
   await test.step('the user can copy text', async () => {
     await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+    await page.getByTestId('export-tab-steps').click();
     await page.getByTestId('export-more').click();
     await page.getByTestId('export-copy-mermaid').click();
     await expect(page.getByTestId('export-said')).toHaveText('Copied.');
@@ -282,13 +241,4 @@ test('the steps export as text and as a time line', async ({ page, context }) =>
     const [painted] = pngSize((await saved(page, 'png')).bytes);
     expect(painted).toBe(Math.round(2 * Number(width)));
   });
-});
-
-test('the handout of two runs also has the second one', async ({ page }) => {
-  await openPage(page);
-  await openPair(page, 'rec-3-lost');
-  await page.keyboard.press('e');
-  expect((await saved(page, 'handout')).text).toContain(
-    '<h2>ZooKeeper: What if the leader dies after a proposal?</h2>',
-  );
 });

@@ -170,13 +170,13 @@ test('the search answers a question about the current run, and knows what the pa
   await expect(page.getByTestId('dialog-picker')).toHaveCount(0);
   await page.keyboard.type('/handout');
   await expect(page.getByRole('listbox').getByRole('option').first()).toHaveText(
-    'Do it now: export a step trace, a picture or a handout e',
+    'Do it now: export a report, a step trace or a picture e',
     whenIndexed,
   );
   await page.keyboard.press('Enter');
   await expect(page.getByTestId('dialog-export')).toBeVisible();
-  await expect(page.getByTestId('export-markdown')).toBeFocused();
-  await expect(page.getByTestId('export-tab-handout')).toBeInViewport();
+  await expect(page.getByTestId('export-print')).toBeFocused();
+  await expect(page.getByTestId('export-tab-animation')).toBeInViewport();
 });
 
 test('the key for "why" only asks, and the Workbench answers too', async ({ page }) => {

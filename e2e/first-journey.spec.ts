@@ -20,6 +20,7 @@ test('the user kills the leader, sees the new one, exports the step trace and re
   expect(await epoch(page)).toBeGreaterThan(firstEpoch);
 
   await page.keyboard.press('e');
+  await page.getByTestId('export-tab-steps').click();
   const [download] = await Promise.all([page.waitForEvent('download'), page.getByTestId('export-trace').click()]);
   const file = info.outputPath(download.suggestedFilename());
   await download.saveAs(file);

@@ -18,7 +18,7 @@ test('the page names an unclear encoding, opens a file in GBK, and draws its con
   await openPage(page);
   // This dialog loads together with the code that takes files.
   await openExport(page);
-  await expect(page.getByTestId('export-csv')).toBeVisible();
+  await expect(page.getByTestId('export-print')).toBeVisible();
   await page.keyboard.press('Escape');
   await drop(page, '\n# ELEI\xc7\xc3O');
   await expect(page.getByTestId('notice')).toContainText('Line 2 is not UTF-8');

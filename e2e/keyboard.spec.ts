@@ -42,6 +42,8 @@ test('the user can run and crash servers with the keyboard alone', async ({ page
   await page.keyboard.press('ControlOrMeta+a');
   await page.keyboard.press('e');
   await expect(page.getByTestId('dialog-export')).toBeVisible();
+  await tabTo(page, '[data-testid=export-tab-report]');
+  await page.keyboard.press('ArrowRight');
   await tabTo(page, '[data-testid=export-trace]');
   const [download] = await Promise.all([page.waitForEvent('download'), page.keyboard.press('Enter')]);
   expect(download.suggestedFilename()).toContain('.trace.json');

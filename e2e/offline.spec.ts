@@ -78,6 +78,7 @@ test('the page works offline from the first visit on, in both languages, with ev
   await expect(page.getByTestId('open-export')).toHaveText('导出');
   await pick(page, 'fle-1');
   await page.getByTestId('open-export').click();
+  await page.getByTestId('export-tab-steps').click();
   const [download] = await Promise.all([page.waitForEvent('download'), page.getByTestId('export-trace').click()]);
   expect(await download.failure()).toBeNull();
 

@@ -114,6 +114,7 @@ test('an export is copied although it takes a while', async ({ page, context }) 
   await context.grantPermissions(['clipboard-write']);
   await openPage(page);
   await page.keyboard.press('e');
+  await page.getByTestId('export-tab-steps').click();
   await page.getByTestId('export-more').click();
   await page.getByTestId('export-copy-mermaid').click();
   await expect(page.getByRole('dialog')).toContainText('Copied.');

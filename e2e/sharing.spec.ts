@@ -245,7 +245,7 @@ test('changed runs and pairs stay in the list, where the user finds, deletes and
   await expect(stage(page)).toHaveCount(2);
 });
 
-test('the head of the story leads to the link, the embedding code, the handout and the projector', async ({ page }) => {
+test('the head of the story leads to the link, the embedding code, Export and the projector', async ({ page }) => {
   await openPage(page);
   await page.getByRole('button', { name: 'Share' }).click();
   await page.getByTestId('dialog-share').getByRole('checkbox', { name: 'Inspector' }).check();

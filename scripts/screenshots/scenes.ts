@@ -10,7 +10,7 @@ export const scenes: Readonly<Record<string, Scene>> = {
   async export(page) {
     await showElection(page);
     await page.keyboard.press('e');
-    await page.getByTestId('export-trace').scrollIntoViewIfNeeded();
+    await page.locator('[data-testid=export-report][aria-busy=false]').waitFor();
   },
   async stage(page) {
     await openAtEnd(page, 'main-job');

@@ -9,7 +9,7 @@ import { readServe, type ServeRequest, serveOptions } from './serve-arguments';
 
 export const formats = [
   ...(['transcript', 'facts', 'trace', 'events'] as const),
-  ...(['csv', 'markdown', 'shiviz', 'itf', 'mermaid', 'story', 'story-json'] as const),
+  ...(['csv', 'markdown', 'html', 'shiviz', 'itf', 'mermaid', 'story', 'story-json'] as const),
 ] satisfies readonly (RunFormat | 'transcript')[];
 export type Format = (typeof formats)[number];
 
@@ -210,7 +210,8 @@ function readCommand(
   const format = formats.find((name) => name === (values.format ?? (command === 'run' ? 'transcript' : 'facts')));
   if (format === undefined) return misuse('badFormat', String(values.format));
   const hasEveryStep = values['every-step'] === true;
-  if (hasEveryStep && format !== 'markdown') return misuse('optionOfRun', '--every-step', '--format markdown');
+  if (hasEveryStep && format !== 'markdown' && format !== 'html')
+    return misuse('optionOfRun', '--every-step', '--format markdown|html');
   const showing = { format, steps, language, ...(hasEveryStep && { hasEveryStep }) };
   return command === 'run' ? { type: 'run', file, seed, ...showing } : { type: 'replay', file, ...showing };
 }

@@ -5,6 +5,7 @@ import type { Trace } from '../engine/kernel/trace';
 import { notesIn, type Performance } from '../engine/scenario/play';
 import type { Script } from '../engine/scenario/script';
 import { inLanguage, stepLines, transcript } from '../engine/scenario/transcript';
+import { onPaper } from '../engine/story/notes';
 import { clipped, wholeRun } from '../engine/trace-formats/step-range';
 import { writeRun } from '../engine/trace-formats/write-run';
 import type { Showing } from './arguments';
@@ -23,15 +24,13 @@ export async function shownRun(
 ): Promise<Iterable<string>> {
   const words = createTranslator(language);
   if (format !== 'transcript') {
-    const notes =
-      scenes === null
-        ? []
-        : notesIn(scenes.performance).map((note) => ({
-            ...note,
-            text: inLanguage(note.text, { language, words }),
-          }));
+    const all = scenes === null ? [] : notesIn(scenes.performance);
+    const notes = (format === 'markdown' || format === 'html' ? onPaper(all) : all).map((note) => ({
+      ...note,
+      text: inLanguage(note.text, { language, words }),
+    }));
     const annotator = await entry.annotator?.();
-    return writeRun(format, trace, entry, { title, words, range: steps, notes, annotator, hasEveryStep });
+    return writeRun(format, trace, entry, { title, words, language, range: steps, notes, annotator, hasEveryStep });
   }
   const lines =
     scenes !== null && steps === wholeRun

@@ -59,7 +59,7 @@ const table: Readonly<Record<string, readonly string[]>> = {
   'engine/runs': engine('kernel scenario'),
   'engine/runs/counted-write': engine('kernel scenario story'),
   'engine/runs/resized-cluster': engine('kernel scenario i18n/languages'),
-  'engine/trace-formats': [...engine('kernel i18n/translator story messages runs'), 'yaml', 'valibot'],
+  'engine/trace-formats': [...engine('kernel text i18n/translator story messages runs'), 'yaml', 'valibot'],
   'engine/checker': ['engine/kernel'],
   'engine/findings': [...belowPlayer, 'engine/checker'],
   'engine/exam': engine('kernel scenario runs checker findings'),

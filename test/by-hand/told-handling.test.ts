@@ -1,10 +1,11 @@
 import { expect, it } from 'vitest';
 import { createTranslator } from '../../src/engine/i18n/translator';
 import { toArray } from '../../src/engine/kernel/vector';
+import { currentTrace } from '../../src/engine/runs/selectors';
+import { summaryOf } from '../../src/engine/trace-formats/report/summary';
 import { wholeRun } from '../../src/engine/trace-formats/step-range';
 import { stretchPlayer } from '../../src/features/course/ui/picture/stretch-player';
 import { defaultHeadline, stretchUpTo } from '../../src/features/lecture/model/new-stops';
-import { chaptersIn } from '../../src/features/share/pictures/key-moments';
 import { deliverOldest } from '../../src/state/player/acts/by-hand';
 import { stillClock } from '../../src/state/player/player-fixture';
 import { toldRun } from '../../src/state/player/story/told-run';
@@ -20,12 +21,14 @@ it.each([
   ['paxos', 'P1 propose x'],
   ['two-phase-commit', 'C transfer 10'],
   ['zookeeper', 'run 1ms'],
-])('only the user who makes a choice is told of it, and no stop or handout: %s', (protocol, command) => {
+])('only the user who makes a choice is told of it, and no stop or report: %s', (protocol, command) => {
   const { state, choose } = whiteboard(`protocol: ${protocol}`);
   choose(command);
   deliverOldest(state());
   expect(handlingIn(scenesOf(state())).at(-1)).toMatch(/^You deliver/);
-  expect(handlingIn(chaptersIn(toldRun(state()), wholeRun).flatMap(({ scenes }) => scenes))).toEqual([]);
+  const run = { trace: currentTrace(state()), entry: state().entry, words: t };
+  const lines = summaryOf(run, toldRun(state()).telling, wholeRun).flatMap(({ act, lines }) => lines.concat(act ?? []));
+  expect(handlingIn(lines.map((claim) => ({ claim })))).toEqual([]);
 
   const stretch = stretchUpTo(state(), 0);
   const stop = stretchPlayer(stretch, false, { language: 'en', clock: stillClock() }).getState;

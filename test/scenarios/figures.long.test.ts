@@ -5,10 +5,8 @@ import { entries } from '../../src/cli/entries';
 import { shippedScenarios } from '../../src/cli/shipped';
 import { createTranslator } from '../../src/engine/i18n/translator';
 import { chapterRanges } from '../../src/engine/trace-formats/chapter-ranges';
-import { chapterDiagrams } from '../../src/features/share/pictures/chapter-diagrams';
 import { figureOf } from '../../src/features/share/pictures/figure';
 import { figureFile } from '../../src/features/share/pictures/figure-file';
-import { handout } from '../../src/features/share/pictures/handout';
 import { easel, handoutInput } from '../../src/features/share/pictures/picture-fixture';
 import { createPlayer } from '../../src/state/player/create-player';
 import { stillClock } from '../../src/state/player/player-fixture';
@@ -135,7 +133,6 @@ describe('a figure of Messages', () => {
     const { setup } = input.trace;
     changeLaneChoice(setup, { showsAll: true });
     expect(await drawn(player, 'messages')).toBe('tooLong');
-    expect(await chapterDiagrams(input, easel, signal)).toBeNull();
     changeLaneChoice(setup, { hidden: setup.processes.map(({ id }) => id) });
     expect(await drawn(player, 'messages')).toBe('noMessages');
   });
@@ -146,15 +143,4 @@ test('each step is in exactly one chapter', () => {
   const ranges = chapterRanges(run, trace);
   expect(ranges.map(({ title }) => title)).toEqual(run.chapters.map(({ title }) => title));
   expect([...ranges.map(({ from }) => from), trace.steps.length]).toEqual([0, ...ranges.map(({ to }) => to + 1)]);
-});
-
-test('a handout has the diagram of each chapter, and keeps its key moments', async () => {
-  const input = handoutInput(crashed);
-  const made = async (diagrams) =>
-    (await handout({ ...input, diagrams }, easel, { signal, report: () => {} })).join('');
-  const html = await made(await chapterDiagrams(input, easel, signal));
-  const chapters = [...html.matchAll(/<h2 class="chapter">(.*?)<\/h2>\n<figure>(.*?)<\/figure>/gs)];
-  expect(chapters.map(([, title]) => title)).toEqual(input.run.chapters.map(({ title }) => t(title)));
-  expect(chapters.filter(([, , figure]) => figure.includes('>crash<'))).toHaveLength(1);
-  expect(html.match(/<h2>.*/g)).toEqual((await made(undefined)).match(/<h2>.*/g));
 });

@@ -9,8 +9,10 @@ import { toArray } from '../../src/engine/kernel/vector';
 import type { ScenarioSource } from '../../src/engine/runs/registry';
 import { currentTrace, worldOf } from '../../src/engine/runs/selectors';
 import { notesIn, type Performance } from '../../src/engine/scenario/play';
+import { isNote } from '../../src/engine/story/notes';
 import type { Scene } from '../../src/engine/story/telling';
-import { keyMoments, linesOf } from '../../src/features/share/pictures/key-moments';
+import { summaryOf } from '../../src/engine/trace-formats/report/summary';
+import { wholeRun } from '../../src/engine/trace-formats/step-range';
 import { createPage } from '../../src/state/page/create-page';
 import { walkOver } from '../../src/state/page/talk/walk';
 import type { PlayerStore } from '../../src/state/player/contract';
@@ -46,7 +48,7 @@ function textsWithGaps({ id, values }: Sentence): readonly string[] {
   return languages.map((language) => createTranslator(language)(id, marked)).filter((text) => text.includes('⚠'));
 }
 
-/** All sentences have their values and can be visited, and the handout has every key one. */
+/** All sentences have their values and can be visited, and the summary has every note and alarm. */
 export function expectWholeSentences(player: PlayerStore): void {
   const { play, pause, toStart, toEnd, nextScene, previousScene } = player.getState();
   // This computes the run to the end of its story.
@@ -73,11 +75,10 @@ export function expectWholeSentences(player: PlayerStore): void {
     ...tallies.flatMap(({ of, note }) => [of, note]),
   ];
   expect(sentences.flatMap((each) => (each === null ? [] : textsWithGaps(each)))).toEqual([]);
-  const moments = keyMoments(toldRun(player.getState()), trace, { from: 0, to: trace.steps.length - 1 });
-  const lines = linesOf({ run: toldRun(player.getState()), trace, entry: player.getState().entry, title: '' });
-  const printed = lines.map(({ says }) => says.id);
-  expect(moments.length).toBeLessThanOrEqual(6);
-  expect(printed).toEqual(
-    expect.arrayContaining(scenes.filter(({ claim }) => claim.isKey).map(({ claim }) => claim.says.id)),
+  const run = { trace, entry: player.getState().entry, words: createTranslator('en') };
+  const printed = summaryOf(run, toldRun(player.getState()).telling, wholeRun).flatMap(({ act, lines }) =>
+    lines.concat(act ?? []).map(({ says }) => says),
   );
+  const points = scenes.filter(({ claim }) => isNote(claim) || claim.tone === 'broken');
+  expect(printed).toEqual(expect.arrayContaining(points.map(({ claim }) => claim.says)));
 }

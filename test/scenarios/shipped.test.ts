@@ -127,7 +127,7 @@ describe.each(shipped)('the run of $id', ({ id, text, script, golden }) => {
     expect(differencesFromXState(chartCalls.splice(0))).toEqual([]);
   });
 
-  it('has sentences with all their values that can all be visited, and a handout with every key one', () =>
+  it('has sentences with all their values that can all be visited, and a summary with every note and alarm', () =>
     expectWholeSentences(playerOver(sourceOf(id, text), entry, performance)));
 
   it('answers "Why?" with a short claim, a short reason and little more', () =>

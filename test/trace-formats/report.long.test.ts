@@ -6,7 +6,7 @@ import { languages } from '../../src/engine/i18n/languages';
 import { createTranslator } from '../../src/engine/i18n/translator';
 import { perform } from '../../src/engine/scenario/play';
 import { fingerprint } from '../../src/engine/sharing/fingerprint';
-import { writeMarkdown } from '../../src/engine/trace-formats/write-markdown';
+import { writeMarkdown } from '../../src/engine/trace-formats/write-report';
 import { scriptOf } from '../../src/protocols/shared/test/script';
 import { scenarioOf, stepRowsOf } from './report-parts';
 

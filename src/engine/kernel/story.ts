@@ -134,7 +134,7 @@ export interface Claim<Kind extends string = string> {
   /** Why one vote or log beats another, row by row. */
   readonly contest: Contest | null;
   readonly cause?: Cause | undefined;
-  /** Whether it teaches the point of a run. A handout shows such claims first. */
+  /** Whether it teaches the point of a run. */
   readonly isKey: boolean;
   /** Explains the terms in this claim. A handout lists them. */
   readonly terms: readonly Term[];

@@ -35,6 +35,10 @@ export function withNotes(telling: Telling, notes: readonly SaidNote[]): Telling
   return { ...telling, scenes: vectorOf(scenes) };
 }
 
+/** Leaves out notes such as “Now it is your turn: kill the leader.” Nobody can do that on paper. */
+export const onPaper = <T extends { readonly text: { readonly en?: string } }>(notes: readonly T[]): readonly T[] =>
+  notes.filter(({ text }) => !/\byour turn\b/i.test(text.en ?? ''));
+
 /** The kind of a claim that a note has replaced. */
 const noteKind = 'note';
 export const isNote = ({ kind }: Pick<Claim, 'kind'>): boolean => kind === noteKind;
@@ -61,5 +65,5 @@ function sceneOf({ at, step, text: whole, ...pointer }: SaidNote, { claim, step:
     countedSlot: undefined,
     finishedTally: undefined,
   };
-  return { step, at, isTitled: chapter !== undefined, claim: noted };
+  return { step, at, claim: noted };
 }

@@ -38,8 +38,6 @@ export interface Scene {
   readonly step: StepIndex;
   readonly at: Instant;
   readonly claim: Claim;
-  /** A note of the scenario begins a chapter here. */
-  readonly isTitled?: boolean;
 }
 export interface Lane {
   readonly id: ProcessId;

@@ -1,12 +1,17 @@
 import type { Translate } from '../i18n/translator';
 import type { Annotator } from '../kernel/annotator';
+import type { ProtocolEntry } from '../kernel/entry';
 import type { ProtocolTypes } from '../kernel/protocol';
+import type { LaneChoice } from '../messages/choose-lanes';
+import type { AnyTrace } from '../runs/any-trace';
 import type { SaidNote } from '../story/notes';
 import type { StepRange } from './step-range';
 
 export interface WriteOptions {
   readonly title: string;
   readonly words: Translate;
+  /** The tag of their language. */
+  readonly language?: string;
   readonly range?: StepRange | undefined;
   /** The notes of the scenario, for a story and for the chapters of a report. */
   readonly notes?: readonly SaidNote[];
@@ -14,4 +19,17 @@ export interface WriteOptions {
   readonly annotator?: Annotator<ProtocolTypes> | undefined;
   /** Whether a report folds nothing. */
   readonly hasEveryStep?: boolean;
+  /** What the checker says about the run, for a report. */
+  readonly description?: string;
+  readonly laneChoice?: LaneChoice;
+  readonly others?: readonly OtherRun[];
+}
+
+/** A branch, a compared run or a finding that a report sums up. */
+export interface OtherRun {
+  readonly title: string;
+  readonly trace: AnyTrace;
+  readonly entry: ProtocolEntry;
+  readonly notes: readonly SaidNote[];
+  readonly range: Partial<StepRange>;
 }

@@ -4,9 +4,9 @@ import { writeCsv } from './write-csv';
 import { writeEvents } from './write-events';
 import { writeFacts } from './write-facts';
 import { writeItf } from './write-itf';
-import { writeMarkdown } from './write-markdown';
 import { writeMermaid } from './write-mermaid';
 import type { WriteOptions } from './write-options';
+import { writeHtml, writeMarkdown } from './write-report';
 import { writeShiviz } from './write-shiviz';
 import { storyOf, writeStory } from './write-story';
 import { tracePieces } from './write-trace';
@@ -18,6 +18,7 @@ export const runFormats = {
   events: { extension: 'events.jsonl', mediaType: 'application/jsonl' },
   csv: { extension: 'csv', mediaType: 'text/csv' },
   markdown: { extension: 'md', mediaType: 'text/markdown' },
+  html: { extension: 'html', mediaType: 'text/html' },
   shiviz: { extension: 'shiviz.log', mediaType: 'text/plain' },
   itf: { extension: 'itf.json', mediaType: 'application/json' },
   mermaid: { extension: 'mmd', mediaType: 'text/plain' },
@@ -47,6 +48,8 @@ export function* writeRun(
       return yield* writeCsv(trace, describer, range);
     case 'markdown':
       return yield* writeMarkdown(trace, describer, options);
+    case 'html':
+      return yield* writeHtml(trace, describer, options);
     case 'shiviz':
       return yield* writeShiviz(trace, describer, range);
     case 'itf':

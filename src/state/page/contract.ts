@@ -56,7 +56,7 @@ export interface Origin {
   readonly isAtDecision?: boolean;
   /** Whether the user has returned from the end of the run. */
   readonly wasTold?: boolean;
-  /** The other runs of the same answer, for a handout. */
+  /** The other runs of the same answer, for a report. */
   readonly sequels?: readonly PlayerState[];
 }
 

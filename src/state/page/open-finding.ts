@@ -31,7 +31,7 @@ export interface Opening extends Titled {
   readonly beside?: ScenarioSource;
   /** What its end says, instead of the danger of a rule that is off. */
   readonly summary?: string;
-  /** More runs for the handout. */
+  /** More runs for the report. */
   readonly sequels?: readonly Titled[];
   /** What the way back must know. */
   readonly origin?: Pick<Origin, 'about' | 'point'>;
@@ -59,7 +59,7 @@ export function openFinding(page: PageStore, opening: Opening, workshop: Worksho
   if (!isStartByHand() && alike === undefined) first.getState().play();
 }
 
-/** The runs of these findings, for a handout. */
+/** The runs of these findings, for a report. */
 export const runsFor = (findings: readonly Titled[], workshop: Workshop, shown: PlayerState): readonly PlayerState[] =>
   findings.flatMap(({ found, title }) => {
     const made = runOfScenario(scenarioOf(found, title), workshop, shown);

@@ -5,7 +5,7 @@ import type { AnyWorld } from '../../runs/any-trace';
 import { describePart } from '../../story/describe-disk';
 import { statusParts } from '../../story/describe-status';
 import { facesIn, plainFace } from '../../story/faces-in';
-import { escaped, row, tableHead } from './markdown';
+import { type Block, type RichText, spansOf } from './blocks';
 import type { ReportedRun } from './reported-run';
 
 /** A log is repeated after each chapter, so only its end is. */
@@ -15,12 +15,12 @@ const entriesInFull = 2;
 
 interface Column {
   readonly title: string;
-  /** One for each process, as Markdown. */
-  readonly cells: readonly string[];
+  /** One for each process. */
+  readonly cells: readonly RichText[];
 }
 
 /** The state of each process. Those that are alike share a row. */
-export function stateTable(run: ReportedRun, world: AnyWorld, title: string): string {
+export function stateTable(run: ReportedRun, world: AnyWorld, title: string): readonly Block[] {
   const { trace, entry, words } = run;
   const faces = facesIn(world, entry.story, trace);
   const states = placesIn(run, world).map((place, i) => {
@@ -32,31 +32,37 @@ export function stateTable(run: ReportedRun, world: AnyWorld, title: string): st
     { title: words('export.report.state'), cells: states },
     ...diskColumns(run, world, mostEntries),
   ]);
-  const alike = new Map<string, readonly string[]>();
+  const alike = new Map<string, { readonly names: readonly string[]; readonly cells: readonly RichText[] }>();
   for (const [i, { id }] of world.processes.entries()) {
-    const cells = cellsAt(columns, i).join(' | ');
-    alike.set(cells, [...(alike.get(cells) ?? []), nameIn(world, id)]);
+    const cells = cellsAt(columns, i);
+    const key = JSON.stringify(cells);
+    alike.set(key, { names: [...(alike.get(key)?.names ?? []), nameIn(world, id)], cells });
   }
-  return headOf(title, columns) + [...alike].map(([cells, names]) => row([listed(names, words), cells])).join('');
+  return [headOf(title, columns), ...[...alike.values()].map(({ names, cells }) => row(listed(names, words), cells))];
 }
 
 /** A row for each disk, with its whole log. */
-export function diskTable(run: ReportedRun, world: AnyWorld, title: string): string {
+export function diskTable(run: ReportedRun, world: AnyWorld, title: string): readonly Block[] {
   const columns = filled(diskColumns(run, world, Number.POSITIVE_INFINITY));
   const rows = world.processes.flatMap(({ id }, i) =>
-    cellsAt(columns, i).join('') === '' ? [] : row([escaped(nameIn(world, id)), ...cellsAt(columns, i)]),
+    hasText(cellsAt(columns, i)) ? row(nameIn(world, id), cellsAt(columns, i)) : [],
   );
-  return rows.length === 0 ? '' : headOf(title, columns) + rows.join('');
+  return rows.length === 0 ? [] : [headOf(title, columns), ...rows];
 }
 
 const placesIn = ({ entry }: ReportedRun, world: AnyWorld): readonly Place[] =>
   world.processes.map((process) => entry.story.place(process, world));
-const filled = (columns: readonly Column[]): readonly Column[] => columns.filter(({ cells }) => cells.join('') !== '');
-const cellsAt = (columns: readonly Column[], i: number): readonly string[] =>
+const hasText = (cells: readonly RichText[]): boolean => cells.some(({ length }) => length > 0);
+const filled = (columns: readonly Column[]): readonly Column[] => columns.filter(({ cells }) => hasText(cells));
+const cellsAt = (columns: readonly Column[], i: number): readonly RichText[] =>
   columns.map(({ cells }) => cells[i] ?? '');
-const headOf = (title: string, columns: readonly Column[]): string =>
-  tableHead([title, ...columns.map((column) => column.title)]);
-const listed = (parts: readonly string[], words: Translate): string => escaped(words('story.plain', { text: parts }));
+const headOf = (title: string, columns: readonly Column[]): Block => ({
+  type: 'tableHead',
+  titles: [title, ...columns.map((column) => column.title)],
+  numberColumns: 0,
+});
+const row = (name: string, cells: readonly RichText[]): Block => ({ type: 'row', cells: [name, ...cells] });
+const listed = (parts: readonly string[], words: Translate): string => words('story.plain', { text: parts });
 
 function diskColumns(run: ReportedRun, world: AnyWorld, most: number): readonly Column[] {
   const { entry, words } = run;
@@ -97,19 +103,18 @@ function logColumn({ rows, labelId, committedName }: Logs, world: AnyWorld, most
 }
 
 /** Committed entries are bold, and a hole is a dash. */
-function logText({ snapshot, entries }: LogRow, most: number, words: Translate): string {
+function logText({ snapshot, entries }: LogRow, most: number, words: Translate): RichText {
   const shown = entries.filter((entry) => entry?.where !== 'missing');
   const texts = shown.slice(-most).map((entry, i, all) => {
-    if (entry === null) return '–';
-    const edge = (neighbour: number): string => (entry.committed && !all[neighbour]?.committed ? '**' : '');
+    if (entry === null) return { text: '–', isBold: false };
     const isOld = Number.isFinite(most) && entry.committed && i < all.length - entriesInFull;
-    return `${edge(i - 1)}${escaped(isOld ? entry.label : entryText(entry, words))}${edge(i + 1)}`;
+    return { text: isOld ? entry.label : entryText(entry, words), isBold: entry.committed };
   });
   return [
-    ...(snapshot ? [words('export.report.snapshot', { count: snapshot.length })] : []),
-    ...(shown.length > most ? [words('export.report.earlier', { count: shown.length - most })] : []),
+    ...(snapshot ? spansOf(words('export.report.snapshot', { count: snapshot.length })) : []),
+    ...(shown.length > most ? spansOf(words('export.report.earlier', { count: shown.length - most })) : []),
     ...texts,
-  ].join(' ');
+  ];
 }
 
 function entryText({ label, command, called, isNoOp, where }: LogEntry, words: Translate): string {

@@ -10,7 +10,7 @@ import { messageLabel } from '../../story/message-label';
 import { ownName } from '../../story/own-name';
 import { requestLabel } from '../../story/request-label';
 import { actSentence } from './act-sentence';
-import { escaped, joined, row } from './markdown';
+import { type Block, joined } from './blocks';
 import type { ReportedRun } from './reported-run';
 
 /** A step in words, or several that follow each other. */
@@ -59,10 +59,10 @@ export function merged(earlier: StepRow, later: StepRow): StepRow | null {
   return goesOn ? { ...earlier, last: later.last, sends: [...earlier.sends, ...later.sends] } : null;
 }
 
-export function rowText(
+export function rowBlock(
   { trace, words }: ReportedRun,
   { first, last, at, process, what, why, sends }: StepRow,
-): string {
+): Block {
   const sent = [...new Set(sends.map(({ label }) => label))].map((label) => {
     const to = sends.filter((send) => send.label === label).map((send) => nameIn(trace, send.to));
     return words('export.report.sent', { label, to });
@@ -75,7 +75,7 @@ export function rowText(
     why,
     sent.reduce((all, next) => (all === '' ? next : words('export.report.next', { all, next })), ''),
   ];
-  return row(cells.map(escaped));
+  return { type: 'row', cells };
 }
 
 const labelOf = ({ trace, entry, words }: ReportedRun, message: ProtocolTypes['message']): string =>

@@ -3,14 +3,14 @@ import type { Sentence } from '../../kernel/describe';
 import type { StepIndex } from '../../kernel/ids';
 import type { ProtocolTypes } from '../../kernel/protocol';
 import type { Claim } from '../../kernel/story';
-import { at, lowerBound, slice, toArray } from '../../kernel/vector';
+import { at, lowerBound, slice, toArray, type Vector } from '../../kernel/vector';
 import { type KeyScene, keyScenes, keySentencesOf, restingScene } from '../../story/key-scenes';
 import { isNote } from '../../story/notes';
 import type { Scene, Telling } from '../../story/telling';
 import { withoutHandling } from '../../story/without-handling';
 import { isIn, type StepRange } from '../step-range';
 import { actSentence } from './act-sentence';
-import { joined } from './markdown';
+import { joined } from './blocks';
 import type { ReportedRun } from './reported-run';
 
 /** An act, and what follows up to the next one. */
@@ -22,7 +22,7 @@ export interface Episode {
   readonly outcome: readonly Sentence[];
 }
 
-export interface SummaryLine extends Pick<Claim, 'says' | 'because' | 'tone'> {
+export interface SummaryLine extends Pick<Claim, 'says' | 'because' | 'tone' | 'isKey'> {
   readonly step: StepIndex;
 }
 
@@ -40,12 +40,16 @@ export function summaryOf(run: ReportedRun, telling: Telling, range: StepRange):
   const between = (from: number, end = range.to + 1): readonly Scene[] => [
     ...slice(scenes, positionOf(from), positionOf(end)),
   ];
-  const acts = actsIn(run, range, between(range.from));
+  // The first scene of a run comes before its first step.
+  const start = range.from === 0 ? -1 : range.from;
+  const acts = actsIn(run, range, between(start));
   return [null, ...acts].flatMap((done, i): Episode | [] => {
-    const keys = keyScenes(between(done?.step ?? range.from, acts[i]?.step), table);
+    const keys = keyScenes(between(done?.step ?? start, acts[i]?.step), table);
     if (done === null) return keys.length === 0 ? [] : { act: null, ...courseOf(keys, telling) };
     const own = keys[0] && tellsAct(keys[0], done) ? keys[0] : undefined;
-    const line: SummaryLine = own ? lineOf(own) : { step: done.step, says: done.says, because: null, tone: 'plain' };
+    const line: SummaryLine = own
+      ? lineOf(own)
+      : { step: done.step, says: done.says, because: null, tone: 'plain', isKey: false };
     return { act: { ...line, isFault: isFault(done.act) }, ...courseOf(keys, telling, own) };
   });
 }
@@ -86,19 +90,32 @@ function tellsAct({ step, claim }: Scene, { act, ...done }: DoneAct): boolean {
 }
 
 /** It ends with the sentence that a pause would show, and so with a reason. */
-function courseOf(keys: readonly KeyScene[], { periods }: Telling, own?: KeyScene): Omit<Episode, 'act'> {
+function courseOf(keys: readonly KeyScene[], telling: Telling, own?: KeyScene): Omit<Episode, 'act'> {
   const last = keys.at(-1);
   const end = last && restingScene(last);
   if (end === undefined || end === own?.whole) return { lines: [], outcome: [] };
   const earlier = keys.filter((key) => key !== own && key.whole !== end);
-  // The last sentence can be about a straggler. Alone, it would hide that the others have a new leader.
-  const period = at(periods, lowerBound(periods, (each) => each.at > end.at) - 1);
-  const point =
-    end.claim.tone === 'broken' ? undefined : earlier.find((key) => key.at === period?.at && key.claim.isKey);
+  const point = turningPoint(earlier, end, telling);
   return { lines: [...earlier, end].map(lineOf), outcome: [...(point ? [point.claim.says] : []), end.claim.says] };
 }
 
-const lineOf = ({ step, claim: { says, because, tone } }: Scene): SummaryLine => ({ step, says, because, tone });
+/** The last sentence can be about a straggler. Alone, it would hide the new leader or the decision that began the last period. */
+function turningPoint(scenes: readonly Scene[], end: Scene, { periods, lanes }: Telling): Scene | undefined {
+  const begun = presentAt(periods, end)?.at;
+  const point = scenes.find((scene) => scene.at === begun);
+  if (point === undefined || end.claim.tone === 'broken' || point.claim.actor === end.claim.actor) return undefined;
+  const spans = lanes.find(({ id }) => id === point.claim.actor)?.spans;
+  const leads = spans !== undefined && [point, end].every((scene) => presentAt(spans, scene)?.place.role === 'leads');
+  return leads || point.claim.isKey ? point : undefined;
+}
+
+const presentAt = <T extends Pick<Scene, 'at'>>(all: Vector<T>, scene: Scene): T | undefined =>
+  at(all, lowerBound(all, (each) => each.at > scene.at) - 1);
+
+function lineOf({ step, claim }: Scene): SummaryLine {
+  const { says, because, tone } = claim;
+  return { step, says, because, tone, isKey: claim.isKey || isNote(claim) || tone === 'broken' };
+}
 
 function isFault(act: Act<ProtocolTypes>): boolean {
   if ('factor' in act) return act.type === 'skew' ? act.factor !== 1 : act.factor > 1;

@@ -5,32 +5,31 @@ import type { FoldReason } from '../../messages/exchange-types';
 import { contextsOf } from '../../messages/step-context';
 import type { ChapterRange } from '../chapter-ranges';
 import type { WriteOptions } from '../write-options';
-import { heading, paragraph, tableHead } from './markdown';
+import { type Block, type Blocks, heading, paragraph } from './blocks';
 import type { ReportedRun } from './reported-run';
 import { stateTable } from './state-table';
-import { merged, rowText, type StepRow, stepRow } from './step-row';
+import { merged, rowBlock, type StepRow, stepRow } from './step-row';
 
 const columns = ['step', 'time', 'who', 'what', 'why', 'sends'];
 
 /** Each chapter has its steps, the number of folded ones, and the state at its end. One without a row joins the next. */
-export function* writeChapters(
-  run: ReportedRun,
-  chapters: readonly ChapterRange[],
-  options: WriteOptions,
-): Generator<string> {
+export function* writeChapters(run: ReportedRun, chapters: readonly ChapterRange[], options: WriteOptions): Blocks {
   const { trace, words } = run;
   const titles = columns.map((id) => words(`export.report.${id}`));
+  const head: Block = { type: 'tableHead', titles, numberColumns: 2 };
   const folded = new Map<FoldReason, number>();
   for (const chapter of chapters) {
     const title = heading(words(chapter.title ?? 'export.report.steps'));
     const shorten = reasonsOnce(run);
     let hasRows = false;
     for (const row of rowsIn(run, chapter, options)) {
-      if (typeof row === 'string') folded.set(row, (folded.get(row) ?? 0) + 1);
-      else {
-        if (!hasRows) yield title + tableHead(titles, 2);
+      if (typeof row === 'string') {
+        folded.set(row, (folded.get(row) ?? 0) + 1);
+        yield;
+      } else {
+        if (!hasRows) yield* [title, head];
         hasRows = true;
-        yield rowText(run, shorten(row));
+        yield rowBlock(run, shorten(row));
       }
     }
     if (!hasRows && chapter !== chapters.at(-1)) continue;
@@ -38,7 +37,7 @@ export function* writeChapters(
     const kinds = [...folded].map(([reason, count]) => words('export.report.fold', { reason, count }));
     folded.clear();
     if (kinds.length > 0) yield paragraph(words('export.report.folded', { kinds }));
-    yield stateTable(run, worldAt(trace, chapter.to), words('export.report.after', { step: String(chapter.to + 1) }));
+    yield* stateTable(run, worldAt(trace, chapter.to), words('export.report.after', { step: String(chapter.to + 1) }));
   }
 }
 

@@ -10,11 +10,9 @@ import { toPlay } from '../../../engine/findings/to-play';
 import { createTranslator } from '../../../engine/i18n/translator';
 import { assert } from '../../../engine/kernel/assert';
 import { stepIndex } from '../../../engine/kernel/ids';
-import { worldAt } from '../../../engine/kernel/run';
 import { toArray } from '../../../engine/kernel/vector';
 import { foresee } from '../../../engine/runs/foresee';
 import { currentTrace } from '../../../engine/runs/selectors';
-import { stepAt } from '../../../engine/runs/timeline';
 import { describeDisk } from '../../../engine/story/describe-disk';
 import { tell } from '../../../engine/story/telling';
 import { fileNameOf } from '../../../state/page/checking';
@@ -23,7 +21,6 @@ import { createPage } from '../../../state/page/create-page';
 import { playerOf, stillClock } from '../../../state/player/player-fixture';
 import { toldRun } from '../../../state/player/story/told-run';
 import { markupIn } from '../../../ui/page/page-fixture';
-import { keyMoments } from '../../share/pictures/key-moments';
 import { exportedText } from '../../share/ui/export/exported-text';
 import { RunList } from './run-list';
 
@@ -105,25 +102,6 @@ it('ends a blocked run once, with the sentence of the story', () => {
 
 it('names the files of a counterexample after its rule', () =>
   expect(fileNameOf(opened('raft', 'vote-on-disk'))).toBe('raft-without-vote-on-disk'));
-
-/** The pictures of the handout of a Paxos run. */
-function printed(...commands: readonly string[]) {
-  const [{ entry }] = searched('paxos', 'keeps-promise');
-  const text = ['---', 'protocol: paxos', '---', 'P1 propose x', ...commands, 'run settled'].join('\n');
-  const state = playerOf(text, stillClock(), entry).getState();
-  const trace = currentTrace(state);
-  const moments = keyMoments(toldRun(state), trace, { from: 0, to: trace.steps.length - 1 });
-  return { entry, trace, moments };
-}
-
-it('prints a chosen value before the last acceptor has it on disk', () => {
-  const { entry, trace, moments } = printed();
-  const chosen = moments.find(({ scene }) => t(scene.claim.says).includes('nobody knows'));
-  assert(chosen !== undefined, 'the handout has that moment');
-  const world = worldAt(trace, stepAt(trace, chosen.now));
-  const cells = world.processes.flatMap((process) => entry.story.place(process, world).cells);
-  expect(cells.filter(({ where }) => where === 'disk')).toHaveLength(2);
-});
 
 it('points at the old entry of Figure 8 in the note about its commit', () => {
   const scenes = toArray(toldRun(opened('raft', 'commits-own-term')).telling.scenes);

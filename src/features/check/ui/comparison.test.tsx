@@ -1,6 +1,5 @@
 import type { JSX } from 'react';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { foundText } from '../../../engine/findings/found-text';
 import { replayOf } from '../../../engine/findings/replay';
 import { searched } from '../../../engine/findings/search-fixture';
 import { toPlay } from '../../../engine/findings/to-play';
@@ -28,7 +27,6 @@ import { useLanes, useTimeLayout } from '../../../ui/views/time/use-lanes';
 import { RuleTitle } from '../../compare/ui/half';
 import { silentSide } from '../../compare/ui/silent-side';
 import { toldTallies } from '../../compare/ui/told-tallies';
-import { handout } from '../../share/pictures/handout';
 import { easel, handoutInput } from '../../share/pictures/picture-fixture';
 import { ruleHandout } from '../../share/pictures/rule-handout';
 
@@ -194,8 +192,6 @@ it('the bar of a second leader is visible at its alarm', () =>
     ),
   ).toEqual([0, 3]));
 
-const idle = { report: () => {}, signal: new AbortController().signal };
-
 /** The groups of rows in the handout of a rule. */
 function printed(protocol: string, rule: string): readonly string[] {
   const pair = compare(protocol, rule);
@@ -221,26 +217,10 @@ it('a handout has a picture of the end if that is worse than the first alarm', (
       .map((row) => row.includes('<svg')),
   ).toEqual([true]));
 
-it('the handout of a single run has no tally below its alarm', async () => {
-  const [run] = compare('raft', 'vote-on-disk').runs;
-  const parts = await handout(handoutInput(run), easel, idle);
-  expect(parts.find((part) => part.includes('class="broken"'))?.includes('"tally"')).toBe(false);
-});
-
 it('the run that asks shows its question', () => {
   const [, run] =
     pressed(compare('two-phase-commit', 'in-doubt-waits')).find(([, each]) => claimIn(each).includes('asks C')) ?? [];
   expect(run && inFlight(worldAtPlayhead(run))).toHaveLength(1);
-});
-
-it('the handout of an answer shows every process started, and each request in full', async () => {
-  const [plan, finding] = searched('two-phase-commit', null, { goal: 'blocked' });
-  assert(finding.type === 'found' && finding.run !== null, 'participants can be blocked');
-  const player = playerOf(foundText(plan.entry, finding.run, 'Blocked', {}), stillClock(), plan.entry);
-  const html = (await handout(handoutInput(player), easel, idle)).join('');
-  expect(html.includes('not started')).toBe(false);
-  const sizes = [...html.matchAll(/font-size="([\d.]+)"[^>]*>QUERY-TO-COMMIT/g)].map(([, size]) => size);
-  expect(sizes).toEqual(Array(6).fill(sizes[0]));
 });
 
 it('a stop has the same silent side on the way back', () => {

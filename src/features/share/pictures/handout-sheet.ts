@@ -9,11 +9,9 @@ import { protocolNameIn } from '../../../engine/story/protocol-name';
 import { fontFace, narrowSans } from '../../../engine/text/fonts';
 import { escaped } from '../../../engine/text/markup';
 import { PrintedBand } from '../../../ui/band/printed-band';
-import { keyMarks, keyName, markView } from '../../../ui/caption/key-marks';
 import { QuorumMarks } from '../../../ui/caption/quorum-marks';
 import { isLocal } from '../../../ui/files/is-local';
 import type { PrintedView } from '../../../ui/layout/printed-view';
-import { paintOf } from '../../../ui/stage/era-colour';
 import { shownTally } from '../../../ui/stage/places-of';
 import type { Easel } from './easel';
 import { type PrintLook, printer } from './printed';
@@ -27,18 +25,16 @@ export interface Sheet extends Pick<StagePart, 'entry' | 'trace'> {
   readonly font: string | null;
   readonly language: LanguageTag;
   readonly t: PrintLook['t'];
-  /** The view below each stage, for the protocols that offer it. */
-  readonly views?: ReadonlyMap<StagePart['entry'], PrintedView>;
+  /** The view below each stage. */
+  readonly View?: PrintedView | undefined;
 }
 
-/** The parts that every handout has, as HTML. */
-export function sheetOf({ entry, trace, link, font, language, t, views }: Sheet, easel: Easel) {
+/** The parts of a handout, as HTML. */
+export function sheetOf({ entry, trace, link, font, language, t, View }: Sheet, easel: Easel) {
   const say = (sentence: Sentence | null): string => (sentence === null ? '' : escaped(t(sentence)));
   const print = printer({ theme: 'light', t }, easel);
-  const viewAt = (part: StagePart, now: Instant, isNarrow = false): string => {
-    const View = views?.get(part.entry);
-    return View ? print(createElement(PrintedBand, { ...part, now, View, isNarrow })) : '';
-  };
+  const viewAt = (part: StagePart, now: Instant): string =>
+    View ? print(createElement(PrintedBand, { ...part, now, View, isNarrow: true })) : '';
   const cellsIn = (world: AnyWorld): readonly Cell[] =>
     world.processes.flatMap((process) => entry.story.place(process, world).cells);
   const head = (title: string): string => {
@@ -46,18 +42,9 @@ export function sheetOf({ entry, trace, link, font, language, t, views }: Sheet,
     const protocol = variant === '' ? name : t('export.handout.variant', { name, variant });
     return `${fileHead(title, language, font)}<p class="protocol">${escaped(protocol)}</p>\n<h1>${escaped(title)}</h1>\n`;
   };
-  /** Empty if all entries are committed. */
-  const keyOf = (world: AnyWorld): string => {
-    const open = cellsIn(world).find(({ committed }) => !committed);
-    if (open === undefined) return '';
-    const parts = keyMarks(paintOf(open)).map(
-      ({ id, mark }) => print(createElement('svg', { viewBox: markView }, mark)) + keyName(t, entry.portrait, id),
-    );
-    return `<p class="key">${parts.join(' ')}</p>\n`;
-  };
   let hasTally = false;
-  const tallyOf = (tallies: readonly Tally[], world: AnyWorld, claim?: Claim): string => {
-    const { tally } = shownTally(tallies, claim);
+  const tallyOf = (tallies: readonly Tally[], world: AnyWorld): string => {
+    const { tally } = shownTally(tallies);
     if (tally === null) return '';
     hasTally = true;
     const quorums = tally.quorums.map(
@@ -80,7 +67,7 @@ export function sheetOf({ entry, trace, link, font, language, t, views }: Sheet,
     link === null || isLocal(link)
       ? ''
       : `<p class="screen"><a href="${escaped(link)}">${escaped(t('export.handout.open'))}</a></p>\n`;
-  return { say, print, viewAt, head, keyOf, tallyOf, termsOf, foot: `${opener}</body>\n</html>\n` };
+  return { say, print, viewAt, head, tallyOf, termsOf, foot: `${opener}</body>\n</html>\n` };
 }
 
 const policy = "default-src 'none'; style-src 'unsafe-inline'; font-src data:";
@@ -103,31 +90,16 @@ body { max-width: 178mm; margin: 0 auto; padding: 6mm 4mm; font: 12pt/1.3 ${narr
 h1 { margin: 0 0 1mm; font-size: 22pt; line-height: 1.15; }
 h3 { margin: 0; font-size: 12pt; }
 ul { columns: 2; column-gap: 8mm; }
-ol, ul { margin: 1mm 0 3mm; padding: 0; font-size: 10pt; list-style: none; }
-ol { padding-bottom: 2mm; border-bottom: 0.3mm solid #b9b8b0; }
+ul { margin: 1mm 0 3mm; padding: 0; font-size: 10pt; list-style: none; }
 li { break-inside: avoid; }
-ol li { display: inline; font-weight: 600; }
-ol li + li::before { content: ' › '; }
 a, .tally { color: inherit; }
-.typed, .course { color: inherit; font-size: 10pt; overflow-wrap: anywhere; }
-.course { margin: 2mm 0; }
-h3 { break-after: avoid; }
-section { margin: 0 0 2mm; padding-top: 1mm; break-inside: avoid; }
-section > svg { width: 92%; margin-left: 2mm; }
-body > section > svg { width: 66%; }
-h2 { margin: 0; font-size: 17pt; line-height: 1.2; }
+h1, h3 { break-after: avoid; }
 h1 + p { margin: 0 0 3mm; }
 .protocol { margin: 0; font-weight: 600; }
 .broken { color: #c62c0f; }
 p { margin: 0.5mm 0 1mm; color: #565f6e; }
 :where(:not(svg, g)) > svg { display: block; width: 100%; height: auto; overflow: visible; }
-section > svg + svg { margin-top: 2mm; }
-h2.chapter { margin-top: 5mm; padding-top: 2mm; border-top: 0.3mm solid #1a2130; break-after: avoid; }
-.chapter ~ section h2 { font-size: 13pt; }
-figure { margin: 0; zoom: 0.76; }
-figure > svg { width: auto; max-width: 100%; margin-bottom: 4mm; break-inside: avoid; }
-figure > svg + svg:not(:last-child) { border-top: 0.2mm solid #646b76; }
-.key svg { display: inline; width: 6mm; margin: 0 1.5mm 0 4mm; vertical-align: -0.8mm; }
+figure { margin: 0; break-inside: avoid; }
 .tally svg { display: inline; width: auto; height: 6.5mm; margin: 0 2mm; font-size: 23px; font-weight: 600; vertical-align: -2mm; }
 table { width: 100%; margin-bottom: 3mm; border-collapse: collapse; table-layout: fixed; font-size: 10pt; }
 thead { font-size: 14pt; font-weight: 700; }

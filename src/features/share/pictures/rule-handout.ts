@@ -16,7 +16,6 @@ import { pageSizes } from '../../../ui/layout/designs';
 import { layoutOf } from '../../../ui/layout/layout-of';
 import { PrintedStage } from '../../../ui/page/printed-stage';
 import { toldTallies } from '../../compare/ui/told-tallies';
-import type { ChapterDiagram } from './chapter-diagrams';
 import type { Easel } from './easel';
 import { type Sheet, sheetOf } from './handout-sheet';
 
@@ -32,7 +31,7 @@ export function ruleHandout(
   pair: Pair,
   sheet: Sheet,
   easel: Easel,
-  diagrams: readonly (readonly ChapterDiagram[])[] = [],
+  diagrams: readonly string[] = [],
 ): readonly string[] {
   const { t, entry } = sheet;
   const runs = pair.runs.map((run) => run.getState());
@@ -51,7 +50,7 @@ export function ruleHandout(
     const stage = print(
       createElement(PrintedStage, { ...part, measures: half, markedDisk: moment?.otherDisk, now: state.playhead }),
     );
-    return stage + tallyOf(toldTallies(state), worldAtPlayhead(state)) + viewAt(part, state.playhead, true);
+    return stage + tallyOf(toldTallies(state), worldAtPlayhead(state)) + viewAt(part, state.playhead);
   };
   const harm = stops.findLastIndex(({ moment }) => moment);
   // If more goes wrong after the first alarm, the end needs a picture too.
@@ -84,7 +83,7 @@ export function ruleHandout(
     `<table>\n<thead>${sideBySide(titles)}</thead>\n${body}</table>\n`,
     `<p>${key.join(' ')}</p>\n`,
     termsOf(claims.flat(), worlds),
-    ...diagrams.flatMap((own, side) => [`<h1>${titles[side]}</h1>\n`, ...own.map(({ html }) => html)]),
+    ...diagrams.flatMap((html, side) => [`<h1>${titles[side]}</h1>\n`, html]),
     foot,
   ];
 }

@@ -5,9 +5,8 @@ import { inFlight } from '../../../engine/kernel/intervene';
 import { slice } from '../../../engine/kernel/vector';
 import { worldAtPlayhead } from '../../../engine/runs/selectors';
 import { type BuildOffer, defaultDraft, readDraft } from '../../../engine/runs/start/cluster-draft';
-import { handout } from '../../../features/share/pictures/handout';
-import { otherBranches } from '../../../features/share/pictures/handout-texts';
-import { easel, handoutInput } from '../../../features/share/pictures/picture-fixture';
+import { handoutInput, printedStage } from '../../../features/share/pictures/picture-fixture';
+import { reportText } from '../../../features/share/ui/export/report-fixture';
 import { NearTime } from '../../../features/workbench/ui/near-time';
 import type { PageStore } from '../../../state/page/contract';
 import { createPage } from '../../../state/page/create-page';
@@ -38,19 +37,12 @@ function transfer(end = 'run settled') {
 
 const laptop = measure({ width: 1440, height: 900 }, false);
 const way = { length: 1, at: () => ({ x: 0, y: 0 }), shareAt: () => 0 };
-const work = { report: () => {}, signal: new AbortController().signal };
-
-async function handoutOf(id: string): Promise<string> {
-  const player = createPlayer(commitRegistry, stillClock(), { scenario: id });
-  player.getState().toEnd();
-  return (await handout(handoutInput(player), easel, work)).join('');
-}
 
 describe('the page with two-phase commit', () => {
-  it('shows the balances of the participants in a handout, and explains undo and redo', async () => {
-    const html = (await handout(handoutInput(transfer()), easel, work)).join('');
-    expect(html).toContain('>balance 110<');
-    expect(html).toContain('<li>undo, redo: the balance before and after</li>');
+  it('shows the balances of the participants on paper', () => {
+    const player = transfer();
+    player.getState().toEnd();
+    expect(printedStage(player)).toContain('>balance 110<');
   });
 
   it('writes only “locked” on a locked lane of the Workbench, also if the lock began earlier', () => {
@@ -60,31 +52,21 @@ describe('the page with two-phase commit', () => {
     expect(markup).toMatch(/translate\(\d[^>]*><path class="time-padlock"/);
   });
 
-  it('shows who is blocked in the handout about blocking, and why they must not abort', async () => {
-    const html = await handoutOf('s-2pc-5');
-    expect(html).toContain('<h2>P2 and P3 ask each other in vain, and are blocked.</h2>');
-    expect(html).toContain('<p>P2 and P3 cannot see whether P1 committed or aborted, so they must wait.</p>\n<svg');
-    // The sentence after it is about the same moment, so the votes get the picture.
-    expect(html).toContain('<h2>All have said Yes. C has not decided.</h2>');
-    expect(html).toContain('</b> P1 has paid, so an abort loses money. But for all that P2 and P3 know, P1 said No.');
+  it('says who is blocked in the report about blocking, and why they must not abort', async () => {
+    const report = await reportText(createPlayer(commitRegistry, stillClock(), { scenario: 's-2pc-5' }));
+    expect(report).toContain('- P2 and P3 ask each other in vain, and are blocked. P2 and P3 cannot see whether P1');
+    expect(report).toContain('P1 has paid, so an abort loses money. But for all that P2 and P3 know, P1 said No.');
   });
 
-  it('says in the handout of a branch that the original run blocks too, until P1 is back', async () => {
+  it('says in the report of a branch that the original run blocks too, until P1 is back', async () => {
     const player = createPlayer(commitRegistry, stillClock(), { scenario: 's-2pc-5' });
     player.getState().toStart();
     for (let i = 0; i < 3; i++) player.getState().nextScene();
     player.getState().command('crash C');
-    const input = handoutInput(player);
-    const others = otherBranches(player.getState(), input.t);
-    const [, original] = (await handout({ ...input, others }, easel, work)).join('').split('For comparison');
+    const [, original] = (await reportText(player)).split('For comparison');
     expect(original).toMatch(
-      /<h2>Original run<\/h2>\n.*All have said Yes.*C tells only P1, and dies.*P1 dies.*blocked.*P1 is back.*\n<p><b>All three have committed/s,
+      /The original run.*C tells only P1, and dies.*P1 dies.*blocked.*P1 is back.*All three have committed/s,
     );
-  });
-
-  it('has a picture of the votes in the handout about a dead coordinator, not only of the request', async () => {
-    const html = await handoutOf('main-two-phase');
-    expect(html).toContain('<h2>All have said Yes. C has not decided.</h2>');
   });
 
   it('stops messages that get lost at a cut before its line, with a cross for each', () => {

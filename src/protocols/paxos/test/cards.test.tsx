@@ -6,8 +6,7 @@ import { isToken } from '../../../engine/kernel/story';
 import { toArray } from '../../../engine/kernel/vector';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { endOf } from '../../../engine/runs/timeline';
-import { handout } from '../../../features/share/pictures/handout';
-import { easel, handoutInput } from '../../../features/share/pictures/picture-fixture';
+import { printedStage } from '../../../features/share/pictures/picture-fixture';
 import type { PageStore } from '../../../state/page/contract';
 import { createPage } from '../../../state/page/create-page';
 import { playerOf, stillClock } from '../../../state/player/player-fixture';
@@ -54,14 +53,13 @@ it('shows the balance and the vote on seven cards in half a window', () => {
   for (const words of ['undo 100', 'redo 110', 'prepared']) expect(markup).toContain(`>${words}<`);
 });
 
-it('keeps two rows of text below the line of a card in a handout', async () => {
+it('keeps two rows of text below the line of a card on paper', () => {
   const commit = entries.find(({ protocol }) => protocol.id === 'paxos-commit');
   const player = playerOf('---\n---\nrun settled\nP1 transfer 10\nrun until P2 sends Vote\n', stillClock(), commit);
-  player.getState().toEnd();
-  const parts = await handout(handoutInput(player), easel, { report: () => {}, signal: new AbortController().signal });
+  player.getState().seekStep(player.getState().scriptEnd);
   const card =
     /<path d="M[\d.]+ (\d+)V(?:(?!<path d="M[\d.]+ \d+V)[\s\S])*? y="([\d.]+)" font-size="([\d.]+)"[^>]*>undo 100</;
-  const [, line, baseline, size] = card.exec(parts.join('')) ?? [];
+  const [, line, baseline, size] = card.exec(printedStage(player)) ?? [];
   // The letter d is three quarters of the font size high.
   expect(Number(baseline) - 0.75 * Number(size)).toBeGreaterThanOrEqual(Number(line));
 });

@@ -15,14 +15,13 @@ export function headingOf(state: PlayerState, t: Translate): Pick<PlayerState, '
 }
 
 /** A request has no full stop, but needs one between other sentences. */
-export const withFullStop = (text: string, t: Translate): string =>
-  t('share.sentence', { text: text.replace(/[.。]$/, '') });
+const withFullStop = (text: string, t: Translate): string => t('share.sentence', { text: text.replace(/[.。]$/, '') });
 
 /** More would not fit above a picture. */
 const mostActs = 5;
 
 /** The first acts after a step, and what the story says about them. */
-export const actsAfter = (
+const actsAfter = (
   state: PlayerState,
   after: StepIndex,
 ): readonly { readonly step: number; readonly says: Sentence }[] =>

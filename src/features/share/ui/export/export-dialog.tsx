@@ -1,7 +1,9 @@
-import { type JSX, useEffect, useState } from 'react';
+import { type JSX, useEffect, useMemo, useState } from 'react';
 import { useWords } from '../../../../engine/i18n/use-words';
 import { currentTrace } from '../../../../engine/runs/selectors';
 import type { ViewName } from '../../../../engine/story/view-facts';
+import { momentsIn } from '../../../../state/page/compare/lock-step';
+import { usePage } from '../../../../state/page/use-page';
 import type { PlayerState } from '../../../../state/player/contract';
 import { usePlayerStore } from '../../../../state/player/use-player';
 import { useShownView } from '../../../../ui/band/shown-view';
@@ -12,6 +14,8 @@ import type { SharePorts } from '../ports';
 import { ExportPanel } from './export-panel';
 import { type ExportChoice, exportChoices } from './kinds';
 import { PicturePanel } from './picture-panel';
+import { firstOwnAct } from './report-options';
+import { ReportPanel } from './report-panel';
 import type { ExportSettings } from './settings';
 import { type Exporter, useExport } from './use-export';
 import './export-dialog.css';
@@ -20,37 +24,45 @@ export function ExportDialog({ ports }: { readonly ports: SharePorts }): JSX.Ele
   const t = useWords();
   const player = usePlayerStore();
   const view = useShownView();
-  const [settings, setSettings] = useState(() => settingsAtFirst(player.getState(), view));
-  const [choice, choose] = useState<ExportChoice>('steps');
+  const isAboutRule = usePage(({ where: { pair } }) => pair !== null && momentsIn(pair).length > 0);
+  const [choice, choose] = useState<ExportChoice>('report');
+  const [atFirst] = useState(() => settingsAtFirst(player.getState(), view));
+  const [changes, setChanges] = useState<Partial<ExportSettings>>({});
+  // A reader wants to see what the user did. A program needs the whole run.
+  const range = atFirst.firstAct !== null && (choice === 'report' || choice === 'picture') ? 'own' : 'whole';
+  const settings = useMemo((): ExportSettings => ({ ...atFirst, range, ...changes }), [atFirst, range, changes]);
   const exporter = useExport(ports.link, settings);
   const panel = {
     exporter,
     settings,
-    change: (part: Partial<ExportSettings>) => setSettings({ ...settings, ...part }),
+    change: (part: Partial<ExportSettings>) => setChanges({ ...changes, ...part }),
   };
-  // Enter saves the step trace.
-  useEffect(() => document.querySelector<HTMLElement>('[data-testid=export-markdown]')?.focus(), []);
+  // Enter prints the report.
+  useEffect(() => document.querySelector<HTMLElement>('[data-testid=export-print]')?.focus(), []);
   return (
     <Dialog id="export" title={t('export.title')} footer={<ExportFooter exporter={exporter} />}>
       <Tabs
         label={t('export.title')}
         value={choice}
-        values={Object.keys(exportChoices) as ExportChoice[]}
+        values={(Object.keys(exportChoices) as ExportChoice[]).filter((each) => each !== 'handout' || isAboutRule)}
         panelId="export-panel"
         say={(each) => t(`export.choice.${each}`)}
         choose={choose}
         propsOf={(each) => ({ 'data-testid': `export-tab-${each}` })}
       />
       <div id="export-panel" className="export-panel" role="tabpanel" aria-label={t(`export.choice.${choice}`)}>
-        {choice === 'picture' ? <PicturePanel {...panel} /> : <ExportPanel choice={choice} {...panel} />}
+        {choice === 'report' && <ReportPanel {...panel} />}
+        {choice === 'picture' && <PicturePanel {...panel} />}
+        {choice !== 'report' && choice !== 'picture' && <ExportPanel choice={choice} {...panel} />}
       </div>
     </Dialog>
   );
 }
 
-function settingsAtFirst(state: PlayerState, view: ViewName): ExportSettings {
+function settingsAtFirst(state: PlayerState, view: ViewName): Omit<ExportSettings, 'range'> {
   return {
-    range: 'whole',
+    firstAct: firstOwnAct(state),
+    title: null,
     hasEveryStep: false,
     from: 1,
     to: Math.max(1, currentTrace(state).steps.length),

@@ -1,13 +1,12 @@
 import type { JSX } from 'react';
 import { useWords } from '../../../../engine/i18n/use-words';
-import { Check } from '../../../../ui/controls';
 import { FormatList } from './format-list';
 import { type ExportChoice, exportChoices } from './kinds';
 import { LookFields, RangeFields, type SettingsFieldsProps } from './settings-fields';
 import type { Exporter } from './use-export';
 
 interface ExportPanelProps extends SettingsFieldsProps {
-  readonly choice: Exclude<ExportChoice, 'picture'>;
+  readonly choice: Exclude<ExportChoice, 'report' | 'picture'>;
   readonly exporter: Exporter;
 }
 
@@ -15,21 +14,12 @@ interface ExportPanelProps extends SettingsFieldsProps {
 export function ExportPanel({ choice, exporter, ...fields }: ExportPanelProps): JSX.Element {
   const t = useWords();
   const { main, more, looks } = exportChoices[choice];
-  const everyStep = (
-    <Check
-      data-testid="export-every-step"
-      checked={fields.settings.hasEveryStep}
-      onChange={({ target }) => fields.change({ hasEveryStep: target.checked })}
-    >
-      {t('export.everyStep')}
-    </Check>
-  );
   return (
     <>
       <p>{t(`export.choice.${choice}.explanation`)}</p>
-      <RangeFields {...fields} />
+      {choice !== 'handout' && <RangeFields {...fields} />}
       {looks.length > 0 && <LookFields names={looks} {...fields} />}
-      <FormatList exporter={exporter} kinds={main} usual={main[0]} fields={{ markdown: everyStep }} />
+      <FormatList exporter={exporter} kinds={main} usual={main[0]} />
       {more.length > 0 && (
         <details key={choice} className="export-more">
           <summary data-testid="export-more">{t('export.more')}</summary>

@@ -9,12 +9,10 @@ interface FormatListProps {
   readonly kinds: readonly ExportKind[];
   /** The one that most people want. */
   readonly usual?: ExportKind;
-  /** The settings that change only one format. */
-  readonly fields?: Partial<Record<ExportKind, JSX.Element>>;
 }
 
 /** Formats, each with a line on its use and its buttons. */
-export function FormatList({ exporter, kinds, usual, fields }: FormatListProps): JSX.Element {
+export function FormatList({ exporter, kinds, usual }: FormatListProps): JSX.Element {
   const t = useWords();
   return (
     <ul>
@@ -23,7 +21,6 @@ export function FormatList({ exporter, kinds, usual, fields }: FormatListProps):
           <div className="is-wide">
             <strong>{t(`export.${kind}`)}</strong>
             <p className="hint">{t(`export.${kind}.explanation`)}</p>
-            {fields?.[kind]}
           </div>
           {!isPicture(kind) && <ExportButton exporter={exporter} kind={kind} use="copy" look="quiet" />}
           <ExportButton exporter={exporter} kind={kind} use="download" look={kind === usual ? 'primary' : 'plain'} />

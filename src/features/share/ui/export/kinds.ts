@@ -1,14 +1,16 @@
 import type { RunFormat } from '../../../../engine/trace-formats/write-run';
 
-/** The four tabs of the dialog: their formats, those behind “More formats”, and their settings for pictures. */
+/** The tabs of the dialog: their formats, those behind “More formats”, and their settings for pictures. */
 export const exportChoices = {
+  report: { main: ['html', 'markdown'], more: [], looks: [] },
   steps: {
-    main: ['markdown', 'csv', 'trace'],
+    main: ['trace', 'csv'],
     more: ['scenario', 'mermaid', 'events', 'facts', 'shiviz', 'itf'],
     looks: [],
   },
   picture: { main: ['png', 'svg'], more: [], looks: [] },
   animation: { main: ['animation'], more: [], looks: ['view', 'theme', 'width', 'speed'] },
+  /** Only for two runs that differ in a rule. */
   handout: { main: ['handout'], more: [], looks: ['view'] },
 } as const;
 export type ExportChoice = keyof typeof exportChoices;

@@ -6,18 +6,17 @@ import { runFormats, writeRun } from '../../../../engine/trace-formats/write-run
 import { fileNameOf } from '../../../../state/page/checking';
 import type { Whereabouts } from '../../../../state/page/contract';
 import type { PlayerState } from '../../../../state/player/contract';
-import { notesOf, saidIn } from '../../../../state/player/story/told-run';
 import { gathered, type Work } from '../../pictures/work';
 import type { MadeLink } from '../ports';
 import { exportedText } from './exported-text';
 import { type ExportKind, isPicture } from './kinds';
 import { fileOf, makePicture } from './make-picture';
+import { reportOptions } from './report-options';
 import { type ExportSettings, hasRange, rangeOf } from './settings';
 
 /** A file, or the reason why there is none. */
-export type Made =
-  | { readonly name: string; readonly blob: Blob; readonly said?: readonly Sentence[] }
-  | { readonly problem: Sentence };
+export type Made = { readonly name: string; readonly blob: Blob; readonly said?: readonly Sentence[] } | Refusal;
+type Refusal = { readonly problem: Sentence };
 
 /** The run at the moment of the click. */
 export interface Source {
@@ -28,19 +27,19 @@ export interface Source {
   link(): Promise<MadeLink>;
 }
 
-const refused = (reason: string, values: Facts = {}): Made => ({
+const refused = (reason: string, values: Facts = {}): Refusal => ({
   problem: { id: `export.problem.${reason}`, values },
 });
 
 /** Every error becomes a message, whether the browser or our code caused it. */
-export const failed = (error: unknown): Made =>
+export const failed = (error: unknown): Refusal =>
   refused('failed', { reason: error instanceof Error ? error.message : String(error) });
 
 /** Exports the current branch. The modules for pictures load on demand. */
 export async function makeFile(kind: ExportKind, settings: ExportSettings, source: Source, work: Work): Promise<Made> {
   const { state, t } = source;
-  // A picture of one moment shows no range, so a wrong one must not stop it.
-  const isMoment = (kind === 'png' || kind === 'svg') && !hasRange(settings.figure);
+  // A handout and a picture of one moment have no range, so a wrong one must not stop them.
+  const isMoment = kind === 'handout' || ((kind === 'png' || kind === 'svg') && !hasRange(settings.figure));
   const range = isMoment ? { from: state.step, to: state.step } : rangeOf(settings, currentTrace(state));
   const base = `ensemble-${fileNameOf(state)}`;
   if (kind === 'scenario') return fileOf(`${base}.txt`, [exportedText(state)], 'text/plain');
@@ -49,14 +48,15 @@ export async function makeFile(kind: ExportKind, settings: ExportSettings, sourc
   const stem = isWhole ? base : `${base}.${range.from + 1}-${range.to + 1}`;
   if (isPicture(kind)) return makePicture(kind, { settings, source, range, base, stem }, work);
   const { extension, mediaType } = runFormats[kind];
-  const options = {
-    title: state.title,
-    words: t,
-    range: isWhole ? undefined : range,
-    notes: saidIn(state.language, notesOf(state)),
-    annotator: kind === 'markdown' || kind === 'mermaid' ? await state.entry.annotator?.() : undefined,
-    hasEveryStep: settings.hasEveryStep,
-  };
+  const options =
+    kind === 'html' || kind === 'markdown'
+      ? await reportOptions(source, settings, range)
+      : {
+          title: state.title,
+          words: t,
+          range: isWhole ? undefined : range,
+          annotator: kind === 'mermaid' ? await state.entry.annotator?.() : undefined,
+        };
   const pieces = await gathered(writeRun(kind, currentTrace(state), state.entry, options), work);
   // Without this mark, Excel reads the file in the code page of the system.
   return fileOf(`${stem}.${extension}`, kind === 'csv' ? ['\ufeff', ...pieces] : pieces, mediaType);

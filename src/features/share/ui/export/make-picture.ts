@@ -1,17 +1,19 @@
+import { assert } from '../../../../engine/kernel/assert';
 import { currentTrace } from '../../../../engine/runs/selectors';
-import { otherSide } from '../../../../engine/runs/two-runs';
 import { factsOfView } from '../../../../engine/story/view-facts';
-import type { StepRange } from '../../../../engine/trace-formats/step-range';
-import { momentsIn } from '../../../../state/page/compare/lock-step';
+import { htmlOf } from '../../../../engine/trace-formats/report/html';
+import { paper } from '../../../../engine/trace-formats/report/paper';
+import { type StepRange, wholeRun } from '../../../../engine/trace-formats/step-range';
 import { toldRun } from '../../../../state/player/story/told-run';
 import { offeredViews, views } from '../../../../ui/band/views';
 import fontFile from '../../../../ui/fonts/source-sans-3.woff2?url';
 import type { PrintedView } from '../../../../ui/layout/printed-view';
 import type { Easel } from '../../pictures/easel';
 import type { StageLook, StagePart } from '../../pictures/stage-svg';
-import type { Work } from '../../pictures/work';
+import { gathered, type Work } from '../../pictures/work';
 import type { PictureKind } from './kinds';
 import type { Made, Source } from './make-file';
+import { reportOptions } from './report-options';
 import { type ExportSettings, figureName, hasBlanks, hasRange, widths } from './settings';
 
 export interface PictureWish {
@@ -104,31 +106,25 @@ async function makeAnimation(
   return { name: `${stem}.gif`, blob: made.blob, said: [{ id: 'export.said.frames', values }] };
 }
 
+/** The sheet of two runs, with and without a rule. */
 async function makeHandout(
-  { settings, source, range, stem }: PictureWish,
+  { settings, source, base }: PictureWish,
   { pictures, easel, look, work, viewFor }: Tools,
 ): Promise<Made> {
-  const { t } = source;
-  const about = await aboutHandout(source, pictures);
-  const printed = new Map<StagePart['entry'], PrintedView>();
-  for (const part of [about, ...about.others]) {
-    const View = await viewFor(part);
-    if (View) printed.set(part.entry, View);
-  }
-  const input = { ...about, font: look.font, range, views: printed };
-  const { pair } = source.where;
-  const isAboutRule = pair && momentsIn(pair).length > 0 && settings.range === 'whole';
-  const runs = isAboutRule ? pair.runs.map((run) => wholeOf(run.getState())) : [input];
-  const diagrams = await Promise.all(
-    (factsOfView(settings.view).hasChapterDiagrams ? runs : []).map((run) =>
-      pictures.chapterDiagrams({ ...run, t }, easel, work.signal),
-    ),
-  );
-  if (!diagrams.every((each) => each !== null)) return refusal('tooLong', range);
-  const parts = isAboutRule
-    ? pictures.ruleHandout(pair, input, easel, diagrams)
-    : await pictures.handout({ ...input, diagrams: diagrams[0] }, easel, work);
-  return fileOf(`${stem}.handout.html`, parts, 'text/html');
+  const { state, where, t } = source;
+  const { entry, language } = state;
+  assert(where.pair !== null, 'only a pair has a handout');
+  const made = await source.link();
+  const sheet = {
+    ...partOf(state),
+    link: made.ok ? made.link : null,
+    font: look.font,
+    language,
+    t,
+    View: await viewFor(state),
+  };
+  const parts = pictures.ruleHandout(where.pair, sheet, easel);
+  return fileOf(`${base}.handout.html`, parts, 'text/html');
 }
 
 const refusal = (reason: 'tooLong' | 'noMessages', { from, to }: StepRange): Made => ({
@@ -138,25 +134,6 @@ const refusal = (reason: 'tooLong' | 'noMessages', { from, to }: StepRange): Mad
 const partOf = (state: Source['state']): StagePart => ({
   ...{ run: toldRun(state), trace: currentTrace(state), entry: state.entry, title: state.title },
 });
-
-const wholeOf = (state: Source['state']): StagePart & { readonly range: StepRange } => ({
-  ...partOf(state),
-  range: { from: 0, to: currentTrace(state).steps.length - 1 },
-});
-
-async function aboutHandout({ t, ...source }: Source, pictures: typeof import('../../pictures')) {
-  const state = pictures.onPaper(source.state);
-  const made = await source.link();
-  const link = made.ok ? made.link : null;
-  const typed = made.ok && made.isShipped ? pictures.typedLink(state, made.link.replace(/#.*/s, '')) : null;
-  const { pair } = source.where;
-  const beside = pictures.runBeside(state, pair?.runs[otherSide(pair.side)].getState(), t);
-  const others = [...beside, ...pictures.sequelsOf(source.where), ...pictures.otherBranches(state, t)];
-  const { title, summary: text } = pictures.headingOf(state, t);
-  // Under the question of the scenario, the acts alone would read as its answer.
-  const summary = text === state.summary ? text : t('export.handout.changed', { text });
-  return { ...partOf(state), title, summary, link, typed, others, language: state.language, t };
-}
 
 /** The font as a data URL. Without it, a picture has another font, but is still complete. */
 async function fontText(): Promise<string | null> {

@@ -1,4 +1,4 @@
-import type { JSX } from 'react';
+import type { JSX, PropsWithChildren } from 'react';
 import { useWords } from '../../../../engine/i18n/use-words';
 import { currentTrace } from '../../../../engine/runs/selectors';
 import { chapterRanges } from '../../../../engine/trace-formats/chapter-ranges';
@@ -52,7 +52,7 @@ export function LookFields({
 }
 
 /** Which steps to export. */
-export function RangeFields({ settings, change }: SettingsFieldsProps): JSX.Element {
+export function RangeFields({ settings, change, children }: PropsWithChildren<SettingsFieldsProps>): JSX.Element {
   const t = useWords();
   const trace = useStoredRun(currentTrace);
   const step = useStoredRun((state) => state.step);
@@ -63,13 +63,14 @@ export function RangeFields({ settings, change }: SettingsFieldsProps): JSX.Elem
     const { from = 0, to = count - 1 } = chapters.find((chapter) => index <= chapter.to) ?? {};
     change({ range: 'chapter', from: from + 1, to: to + 1 });
   };
+  const types = rangeTypes.filter((type) => type !== 'own' || settings.firstAct !== null);
   const titles = new Map(chapters.map(({ from, title }, i) => [from, `${i + 1}. ${title ? t(title) : ''}`]));
   const values = range === null ? {} : { from: range.from + 1, to: range.to + 1, count: range.to - range.from + 1 };
   return (
     <fieldset className="export-range">
       <legend>{t('export.range')}</legend>
       <div className="field-row">
-        {rangeTypes.map((type) => (
+        {types.map((type) => (
           <Check
             key={type}
             type="radio"
@@ -117,6 +118,7 @@ export function RangeFields({ settings, change }: SettingsFieldsProps): JSX.Elem
           ))}
         </div>
       )}
+      {children}
       <p className="hint" role="status" data-testid="export-range-note">
         {(range === null || settings.range !== 'whole') &&
           t(range === null ? 'export.problem.range' : 'export.range.note', values)}

@@ -3,7 +3,7 @@ import type { AnyTrace } from '../../../../engine/runs/any-trace';
 import { factsOfView, type ViewName } from '../../../../engine/story/view-facts';
 import type { StepRange } from '../../../../engine/trace-formats/step-range';
 
-export const rangeTypes = ['whole', 'chapter', 'steps'] as const;
+export const rangeTypes = ['own', 'whole', 'chapter', 'steps'] as const;
 export const widths = [960, 1280, 1920] as const;
 export const speeds = [1, 2, 4] as const;
 
@@ -21,12 +21,16 @@ export const hasBlanks = (figure: Figure): boolean => factsOfView(figure).hasBla
 /** The settings for all exports. Steps count from 1, as everywhere on the page. */
 export interface ExportSettings {
   readonly range: (typeof rangeTypes)[number];
+  /** The index of the user's first act, where the range `own` begins. */
+  readonly firstAct: number | null;
   /** The steps of the chosen chapter, or the typed ones. */
   readonly from: number;
   readonly to: number;
   readonly figure: Figure;
   /** Messages has empty boxes, for an exam. */
   readonly isBlank: boolean;
+  /** Of the report. Null until the user edits it. */
+  readonly title: string | null;
   /** Whether the report folds nothing. */
   readonly hasEveryStep: boolean;
   /** What pictures have below the stage. */
@@ -42,6 +46,7 @@ export function rangeOf(settings: ExportSettings, trace: AnyTrace): StepRange | 
   const last = trace.steps.length - 1;
   if (last < 0) return null;
   if (settings.range === 'whole') return { from: 0, to: last };
+  if (settings.range === 'own') return { from: settings.firstAct ?? 0, to: last };
   const [from, to] = [settings.from - 1, Math.min(settings.to - 1, last)];
   return Number.isInteger(from) && Number.isInteger(to) && from >= 0 && from <= to ? { from, to } : null;
 }

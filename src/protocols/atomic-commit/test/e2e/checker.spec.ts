@@ -1,6 +1,6 @@
-import { readFileSync } from 'node:fs';
 import { violationsIn } from '../../../../../e2e/accessibility';
 import { whenIndexed } from '../../../../../e2e/ensemble-page';
+import { saved } from '../../../../../e2e/export-files';
 import { expect, test } from '../../../../../e2e/test';
 
 test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: 'reduce' }));
@@ -162,13 +162,7 @@ test('the end of a run leads to the checker, and a missing rule is on again in t
   await page.getByTestId('rule-in-doubt-waits').getByRole('button').click();
   await page.getByRole('dialog').getByRole('button', { name: 'Export', exact: true }).click({ timeout: 60_000 });
   await expect(page.getByRole('dialog')).toContainText('Step trace');
-  const handoutHas = async (markup: RegExp): Promise<boolean> => {
-    await page.getByTestId('export-tab-handout').click();
-    const saved = page.waitForEvent('download');
-    await page.getByRole('button', { name: /Download: Handout/ }).click();
-    return markup.test(readFileSync(await (await saved).path(), 'utf8'));
-  };
-  expect(await handoutHas(/<td>With this rule/)).toBe(true);
+  expect((await saved(page, 'handout')).text).toContain('<td>With this rule');
   await page.keyboard.press('Escape');
   await page.getByTestId('play-found').click();
   await page.getByRole('button', { name: 'Back to the checker' }).click();
@@ -180,7 +174,7 @@ test('the end of a run leads to the checker, and a missing rule is on again in t
   await page.getByRole('button', { name: 'Decision', exact: true }).click();
   await expect(page.getByTestId('check-answer')).toContainText('only commit was possible', { timeout: 60_000 });
   await page.getByRole('dialog').getByRole('button', { name: 'Export', exact: true }).click();
-  expect(await handoutHas(/otherwise, from one step.*was not on its disk yet/s)).toBe(true);
+  expect((await saved(page, 'html')).text).toMatch(/otherwise, from one step.*was not on its disk yet/s);
   await page.keyboard.press('Escape');
   await page.getByRole('dialog').getByRole('button', { name: 'Present' }).click();
   await page.getByRole('button', { name: 'Go to that step' }).click();

@@ -1,8 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { entryOf } from '../../../engine/kernel/entry';
-import { handout } from '../../../features/share/pictures/handout';
-import { easel, handoutInput } from '../../../features/share/pictures/picture-fixture';
+import { reportText } from '../../../features/share/ui/export/report-fixture';
 import { playerOf, stillClock } from '../../../state/player/player-fixture';
 import { raftEntry } from '../entries';
 
@@ -10,17 +9,19 @@ async function claimsIn(id: string): Promise<readonly (string | undefined)[]> {
   const text = readFileSync(new URL(`../scenarios/${id}.txt`, import.meta.url), 'utf8');
   const player = playerOf(text, stillClock(), entryOf(raftEntry));
   player.getState().toEnd();
-  const parts = await handout(handoutInput(player), easel, { report: () => {}, signal: new AbortController().signal });
-  return [...parts.join('').matchAll(/<h2[^>]*>(.*?)<\/h2>/g)].map(([, claim]) => claim);
+  return (await reportText(player))
+    .split('\n## ')[0]
+    .split('\n')
+    .map((line) => line.replace(/^- |\*/g, ''));
 }
 
-it('a handout of figure 8 shows each part of the figure', async () => {
+it('a report of figure 8 shows each part of the figure', async () => {
   const claims = await claimsIn('raft-figure-8');
   const parts = claims.flatMap((claim) => /^Figure 8 \((.)\)/.exec(claim ?? '')?.[1] ?? []);
   expect(parts).toEqual(['a', 'b', 'c', 'd']);
 });
 
-it('a handout shows how each leader is elected', async () => {
+it('a report shows how each leader is elected', async () => {
   const claims = await claimsIn('raft-election');
-  expect(claims).toEqual(expect.arrayContaining(['S5 leads term 1.', 'S5 dies.', 'S3 leads term 2.']));
+  expect(claims.join(' ')).toMatch(/S5 leads term 1\..*S5 dies\..*S3 leads term 2\./);
 });

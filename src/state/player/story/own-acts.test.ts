@@ -1,8 +1,7 @@
 import { expect, it } from 'vitest';
 import { createTranslator } from '../../../engine/i18n/translator';
-import { playerOf } from '../../../state/player/player-fixture';
-import { headingOf } from '../../../state/player/story/own-acts';
-import { onPaper } from './handout-texts';
+import { playerOf } from '../player-fixture';
+import { headingOf } from './own-acts';
 
 it('the heading of a run is its question, and names the acts of the user', () => {
   const player = playerOf('---\nservers: 3\ntitle: "An election"\nsummary: "Three servers vote."\n---\nrun settled\n');
@@ -13,9 +12,4 @@ it('the heading of a run is its question, and names the acts of the user', () =>
   player.getState().command('run 1s');
   player.getState().command('start S3');
   expect(heading()).toEqual({ title: 'An election', summary: 'S3 dies. S3 restarts.' });
-});
-
-it('what the user should do on the page is not on paper', () => {
-  const player = playerOf('---\nservers: 3\n---\nrun settled\nnote "S3 leads."\nnote "Now it is your turn."\n');
-  expect(onPaper(player.getState()).notes.map(({ text }) => text.en)).toEqual(['S3 leads.']);
 });

@@ -1,0 +1,58 @@
+import { narrowSans } from '../../text/fonts';
+import { textWidth } from '../../text/text-width';
+import { type Block, type RichText, spansOf } from './blocks';
+
+/** Within the margins, in pixels: the width of A4, and the height of Letter. */
+export const paper = { width: 680, height: 940 };
+
+/** For the file, the preview and the print. They outweigh the styles of the page, and use no colour. */
+export const reportStyles = `
+@page { margin: 14mm 15mm; }
+& { max-width: ${paper.width}px; margin: 0 auto; background: #fff; color: #111; font: 14px/19px ${narrowSans}; overflow-wrap: anywhere; text-rendering: geometricPrecision; }
+& :is(h1, p, li, td, pre) { white-space: pre-wrap; }
+& :is(p, ul, pre) { margin: 0 0 4px; }
+& h1 { margin: 0 0 4px; font-size: 24px; line-height: 29px; }
+& h2 { margin: 16px 0 4px; font-size: 17px; break-after: avoid; }
+& :is(h1, h2, th, b, hgroup, .report-lead, [role="note"]) { font-weight: 700; }
+& .report-lead { margin: 0; font-size: 15px; }
+& .report-lead + ul { break-before: avoid; }
+& [role="note"] { padding-left: 8px; border-left: 4px solid; }
+& ul { padding-left: 22px; list-style: disc; }
+& table { width: 100%; margin: 0 0 12px; border-collapse: collapse; font-size: 12px; line-height: 15px; }
+& :is(th, td) { min-width: 3.5em; padding: 2px 8px 2px 0; border-bottom: 1px solid #bbb; text-align: left; vertical-align: top; }
+& th { border-color: #111; }
+& [data-numbers="2"] tr > :nth-child(-n + 3) { width: 0; min-width: 0; white-space: nowrap; }
+& [data-numbers="2"] tr > :nth-child(-n + 2) { text-align: right; }
+& [data-numbers="2"] th:nth-child(n + 5) { width: 25%; }
+& :is(tr, figure, [data-numbers="0"]) { break-inside: avoid; }
+& figure { margin: 8px 0 0; }
+& figure > svg { display: block; max-width: 100%; height: auto; }
+& pre { font: 11px/14px monospace; }
+`.replaceAll('&', 'article.run-report');
+
+/** The height that these blocks leave on their last page. It errs low, or a diagram would move to the next page. */
+export const roomAfter = (blocks: readonly Block[]): number =>
+  paper.height - (blocks.reduce((sum, block) => sum + heightOf(block), 16) % paper.height);
+
+function heightOf(block: Block): number {
+  switch (block.type) {
+    case 'title':
+      return 27 + 29 * linesOf(block.text, 25);
+    case 'list':
+      return 4 + 19 * block.items.reduce((sum, item) => sum + linesOf(item, 14), linesOf(block.lead, 16));
+    case 'tableHead':
+      return 12 + heightOf({ type: 'row', cells: block.titles });
+    case 'row':
+      return 5 + 15 * Math.max(...block.cells.map((cell) => linesOf(cell, 12, paper.width / block.cells.length)));
+    case 'figure':
+      return paper.height;
+    default:
+      return 4 + 19 * linesOf(block.text, 14);
+  }
+}
+
+/** The reader's font can be wider than ours, and a line ends between words. */
+const slack = 1.18;
+
+const linesOf = (content: RichText, font: number, width = paper.width): number =>
+  Math.ceil((slack * spansOf(content).reduce((sum, { text }) => sum + textWidth(text, font), 0)) / width);

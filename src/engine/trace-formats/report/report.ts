@@ -1,0 +1,64 @@
+import { rewind } from '../../kernel/run';
+import { toArray } from '../../kernel/vector';
+import { exchangeInParts } from '../../messages/exchange-in-parts';
+import { exactLines } from '../../runs/exact-lines';
+import { madeRunOf } from '../../runs/made-run';
+import { scenarioText } from '../../runs/scenario-text';
+import { withNotes } from '../../story/notes';
+import { tellInParts } from '../../story/telling';
+import { clipped, wholeRun } from '../step-range';
+import type { WriteOptions } from '../write-options';
+import { type Blocks, heading, paragraph, pausing } from './blocks';
+import { chaptersWithin } from './chapters-within';
+import { opening } from './opening';
+import type { ReportedRun } from './reported-run';
+import { summaryOf } from './summary';
+import { episodeList, otherRuns } from './summary-lists';
+import { writeChapters } from './write-chapters';
+
+/** The one document about a run. Each block is made when it is read. Steps count from 1, as on the page. */
+export function* reportOf(run: ReportedRun, options: WriteOptions, { hasDiagram = true } = {}): Blocks {
+  const { trace, entry, words } = run;
+  const { title, description, annotator, notes = [], others = [] } = options;
+  const range = clipped(trace, options.range ?? wholeRun);
+  const telling = withNotes(yield* pausing(tellInParts(rewind(trace, range.to), entry.story)), notes);
+  const front = [...opening(run, title, range), ...(description ? [paragraph(description)] : [])];
+  for (const episode of summaryOf(run, telling, range)) {
+    front.push(episodeList(episode, words));
+    yield;
+  }
+  yield* front;
+  // Real logs do not show every message, and no scenario reproduces them.
+  const isSimulated = entry.continued === undefined;
+  yield* pausing(exchangeInParts(trace, entry.portrait, annotator, range.to + 1));
+  yield* writeChapters(run, yield* pausing(chaptersWithin(run, range, notes)), options);
+  yield* invariants(run, range.to);
+  yield* otherRuns(run, others);
+  if (isSimulated) yield* scenario(run, title);
+}
+
+/** An invariant that broke before the range does not hold in it. */
+function* invariants({ trace, entry, words }: ReportedRun, lastStep: number): Blocks {
+  const violations = toArray(trace.violations).filter(({ step }) => step <= lastStep);
+  const { invariants: all } = trace.protocol.auditor;
+  if (all.length === 0) return;
+  const items: string[] = [];
+  const names: string[] = [];
+  for (const { id } of all) {
+    const textId = `${entry.portrait.catalogue}.invariant.${id}`;
+    const [name, rule] = [words(`${textId}.name`), words(textId)];
+    const first = violations.find(({ invariant }) => invariant === id);
+    if (first === undefined) names.push(name);
+    else items.push(words('export.report.broken', { name, rule, step: String(first.step + 1) }));
+  }
+  if (names.length > 0) items.push(words('export.report.holds', { names }));
+  yield heading(words('export.report.invariants'));
+  yield { type: 'list', lead: '', items };
+}
+
+function* scenario({ trace, entry, words }: ReportedRun, title: string): Blocks {
+  yield heading(words('export.scenario'));
+  yield paragraph(words('export.report.scenario'));
+  const text = scenarioText({ ...madeRunOf(trace, entry, title), title }, exactLines(trace, entry));
+  yield { type: 'code', text };
+}

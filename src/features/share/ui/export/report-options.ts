@@ -1,0 +1,98 @@
+import { foundId } from '../../../../engine/findings/found-id';
+import type { Translate } from '../../../../engine/i18n/translator';
+import { rewind } from '../../../../engine/kernel/run';
+import { at, last, lowerBound, toArray } from '../../../../engine/kernel/vector';
+import { currentTrace } from '../../../../engine/runs/selectors';
+import { otherSide } from '../../../../engine/runs/two-runs';
+import { onPaper } from '../../../../engine/story/notes';
+import { protocolNameIn } from '../../../../engine/story/protocol-name';
+import { tell } from '../../../../engine/story/telling';
+import { defaultTitle, summaryOf } from '../../../../engine/trace-formats/report/summary';
+import type { StepRange } from '../../../../engine/trace-formats/step-range';
+import type { OtherRun, WriteOptions } from '../../../../engine/trace-formats/write-options';
+import type { Whereabouts } from '../../../../state/page/contract';
+import { originOf } from '../../../../state/page/way-back';
+import { sharedSteps } from '../../../../state/player/branches/branches';
+import type { PlayerState } from '../../../../state/player/contract';
+import { notesOf, saidIn, toldRun } from '../../../../state/player/story/told-run';
+import { laneChoiceOf } from '../../../../ui/views/messages/lane-choice';
+import type { ExportSettings } from './settings';
+
+interface ShownRun {
+  readonly state: PlayerState;
+  readonly where: Whereabouts;
+  readonly t: Translate;
+}
+
+/** What the page knows about a run, beyond its trace. */
+export async function reportOptions(
+  shown: ShownRun,
+  { title, hasEveryStep }: Pick<ExportSettings, 'title' | 'hasEveryStep'>,
+  range: StepRange,
+): Promise<WriteOptions> {
+  const { state, where, t } = shown;
+  const { trace, entry, notes } = partsOf(state);
+  return {
+    title: title ?? reportTitle(state, range, t),
+    description: state.scenario.id === foundId && firstOwnAct(state) === null ? state.summary : '',
+    words: t,
+    language: state.language,
+    range,
+    notes,
+    annotator: await entry.annotator?.(),
+    hasEveryStep,
+    laneChoice: laneChoiceOf(trace.setup),
+    others: [...runBeside(shown), ...sequelsOf(where), ...otherBranches(state, t)],
+  };
+}
+
+/** The step of the first act that the scenario does not have. */
+export function firstOwnAct(state: PlayerState): number | null {
+  const shared = sharedSteps(state);
+  return toArray(currentTrace(state).interventions).find(({ step }) => step > shared)?.step ?? null;
+}
+
+/** Once the user has acted, the title of the scenario is that of another run. */
+export function reportTitle(state: PlayerState, range: StepRange, words: Translate): string {
+  if (firstOwnAct(state) === null) return state.title;
+  const [trace, { entry }] = [rewind(currentTrace(state), range.to), state];
+  return defaultTitle(summaryOf({ trace, entry, words }, tell(trace, entry.story), range), words) ?? '';
+}
+
+const partsOf = (state: PlayerState): Omit<OtherRun, 'title' | 'range'> => ({
+  trace: currentTrace(state),
+  entry: state.entry,
+  notes: saidIn(state.language, onPaper(notesOf(state))),
+});
+
+const mostBranches = 6;
+
+/** The newest other branches, each from the step at which it leaves this one. One that is only its beginning adds nothing. */
+function otherBranches(state: PlayerState, t: Translate): readonly OtherRun[] {
+  const own = currentTrace(state).steps;
+  const others = state.branches.flatMap(({ id, parent, trace: { steps } }) => {
+    const from = lowerBound(steps, (step) => step !== at(own, step.index));
+    const title = t('export.report.branch', { isFirst: parent === null, step: String(from + 1) });
+    return from === steps.length ? [] : { ...partsOf({ ...state, branch: id }), title, range: { from } };
+  });
+  return others.slice(-mostBranches);
+}
+
+/** The runs that belong to the same answer of the checker, each from its first note to its last command. */
+const sequelsOf = (where: Whereabouts): readonly OtherRun[] =>
+  (originOf(where)?.sequels ?? []).map((state) => ({
+    ...partsOf(state),
+    title: state.title,
+    range: { from: state.notes[0]?.step ?? 0, to: state.scriptEnd },
+  }));
+
+/** The run beside this one, from its opening. Empty if it is a branch of this one, because those are told anyway. */
+function runBeside({ state, where: { pair }, t }: ShownRun): readonly OtherRun[] {
+  const other = pair?.runs[otherSide(pair.side)].getState();
+  if (other === undefined) return [];
+  const parts = partsOf(other);
+  if (state.branches.some(({ trace }) => last(trace.steps) === last(parts.trace.steps))) return [];
+  const { name } = protocolNameIn(parts.entry, parts.trace, t);
+  const title = t('export.handout.variant', { name, variant: other.title });
+  return [{ ...parts, title, range: { from: (toldRun(other).opening?.step ?? -1) + 1 } }];
+}

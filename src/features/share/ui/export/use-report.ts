@@ -1,0 +1,63 @@
+import { useEffect, useState } from 'react';
+import type { Sentence } from '../../../../engine/kernel/describe';
+import { currentTrace } from '../../../../engine/runs/selectors';
+import type { Block, Blocks } from '../../../../engine/trace-formats/report/blocks';
+import { reportOf } from '../../../../engine/trace-formats/report/report';
+import { inParts } from '../../../../ui/hooks/in-parts';
+import { failed, type Source } from './make-file';
+import { reportOptions } from './report-options';
+import { type ExportSettings, rangeOf } from './settings';
+
+export interface ShownReport {
+  readonly blocks: readonly Block[];
+  /** `cut`: it has more blocks than were asked for. */
+  readonly status: 'busy' | 'whole' | 'cut' | 'failed';
+  readonly problem?: Sentence;
+}
+
+/** Typing must not make a report for each letter. */
+const pauseMs = 120;
+/** After this time, the beginning shows without the rest. */
+const patienceMs = 400;
+
+/** The first blocks of the report. Until they are ready, the ones before stay. */
+export function useReport(source: () => Source, settings: ExportSettings, most: number): ShownReport {
+  const [shown, show] = useState<ShownReport & { readonly settings?: ExportSettings }>({ blocks: [], status: 'busy' });
+  useEffect(() => {
+    const controller = new AbortController();
+    const { signal } = controller;
+    const make = async (): Promise<ShownReport> => {
+      const now = source();
+      const run = { trace: currentTrace(now.state), entry: now.state.entry, words: now.t };
+      const range = rangeOf(settings, run.trace);
+      // The fields of the range say what is wrong.
+      if (range === null) return { blocks: [], status: 'failed' };
+      return inParts(collect(reportOf(run, await reportOptions(now, settings, range)), most, show), signal);
+    };
+    const timer = setTimeout(async () => {
+      const made = await make().catch((error): ShownReport => ({ blocks: [], status: 'failed', ...failed(error) }));
+      if (!signal.aborted) show({ ...made, settings });
+    }, pauseMs);
+    return () => {
+      clearTimeout(timer);
+      controller.abort();
+    };
+  }, [source, settings, most]);
+  return shown.settings === settings ? shown : { blocks: shown.blocks, status: 'busy' };
+}
+
+function* collect(report: Blocks, most: number, show: (part: ShownReport) => void): Generator<void, ShownReport> {
+  const blocks: Block[] = [];
+  let shown = { count: 0, at: performance.now() };
+  for (const block of report) {
+    if (block !== undefined) {
+      if (blocks.length === most) return { blocks, status: 'cut' };
+      blocks.push(block);
+    } else if (blocks.length > shown.count && performance.now() > shown.at + patienceMs) {
+      show({ blocks: [...blocks], status: 'busy' });
+      shown = { count: blocks.length, at: performance.now() };
+    }
+    yield;
+  }
+  return { blocks, status: 'whole' };
+}
