@@ -3,6 +3,8 @@ import type { TextFiles, Texts } from '../../../package';
 import { sheets as ensembleSheets, texts as ensembleTexts } from '../../../zookeeper/panels/inside';
 import type { Service } from '../../model/state';
 import { onServers } from './on-servers';
+import { requestsSheet } from './requests/requests-sheet';
+import { watchesSheet } from './watches/watches-sheet';
 
 export const texts = (): TextFiles => ({
   ...ensembleTexts(),
@@ -10,9 +12,9 @@ export const texts = (): TextFiles => ({
 });
 
 const own: readonly Sheet<Service>[] = [
-  // requests
+  requestsSheet,
   // sessions
-  // watches
+  watchesSheet,
 ];
 
 /** A sheet of the service takes the place of ZooKeeper's with the same id. */
