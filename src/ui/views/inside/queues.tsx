@@ -1,7 +1,7 @@
 import type { JSX } from 'react';
-import { textWidth } from '../../../engine/text/text-width';
+import { cutTo, textWidth } from '../../../engine/text/text-width';
 import { colours, type Look } from './colours';
-import { Chip, chipWidth, Glide, Label, type Point, type Rect } from './parts';
+import { Chip, chipWidth, Glide, Label, Panel, type Point, type Rect } from './parts';
 
 export interface QueueItem {
   /** An item glides to its next place, also in another queue, if it keeps its key. */
@@ -35,7 +35,10 @@ export function Queues({ queues, size }: { readonly queues: readonly Queue[]; re
     <g pointerEvents="none">
       {keyed.map(({ key, x, y, width, text, item }) =>
         item === null ? (
-          <Label key={key} x={x} y={y} text={text} room={width} size={size} colour={colours.dim} />
+          <g key={key}>
+            <Panel x={x - 2} y={y - size / 2} width={width + 4} height={size} radius={4} />
+            <Label x={x} y={y} text={text} room={width} size={size} colour={colours.dim} />
+          </g>
         ) : (
           <Glide key={key} x={x} y={y - height / 2}>
             <Chip {...item} key="chip" x={0} y={0} width={width} height={height} size={size} text={text} />
@@ -75,10 +78,15 @@ function piecesOf(queue: Queue, size: number): readonly (Piece & Point)[] {
 /** Each chip with its note. */
 type Line = readonly (readonly Piece[])[];
 
-/** Each line has one item, and the last one all the others. A single item has its note below it. */
+/** Each line has one item, and the last one all the others. A single item can have its note below it. */
 function linesOf({ items, area: { width } }: Queue, most: number, size: number): readonly Line[] {
   const [first] = items;
-  if (items.length === 1 && first?.note && most > 1) {
+  if (
+    items.length === 1 &&
+    first?.note &&
+    most > 1 &&
+    chipWidth(first.text, size) + gap + widthOf(plain(first.note, size)) > width
+  ) {
     const text = textWidth(first.note, size) > width ? (first.short?.note ?? first.note) : first.note;
     const bare = { ...first, note: '', short: { ...first.short, note: '' } };
     return [lineOf([bare], width, size), [[{ item: null, text, width }]]];
@@ -91,7 +99,7 @@ function lineOf(items: readonly QueueItem[], room: number, size: number): Line {
   const short = long.map((item) => ({ ...item, ...item.short }));
   const lineWith = (shown: readonly QueueItem[], notes: number): Line => [
     ...shown.map((item, i) => [
-      { item, text: item.text, width: chipWidth(item.text, size) },
+      { item, text: item.text, width: Math.max(size + 6, chipWidth(item.text, size)) },
       ...plain(i < notes ? item.note : '', size),
     ]),
     plain(shown.length < items.length ? `+${items.length - shown.length}` : '', size),
@@ -108,5 +116,6 @@ function lineOf(items: readonly QueueItem[], room: number, size: number): Line {
   const fitting = choices.find((line) => widthOf(line.flat()) <= room);
   if (fitting !== undefined) return fitting;
   const [chips = [], more = []] = lineWith(short.slice(0, 1), 0);
-  return [chips.map((chip) => ({ ...chip, width: room - widthOf(more) - gap })), more];
+  const width = room - widthOf(more) - gap;
+  return [chips.map((chip) => ({ ...chip, width, text: cutTo(chip.text, width - gap, size - 1, true) })), more];
 }

@@ -41,7 +41,10 @@ export function cellsOf(row: WatchRow, now: Instant, t: Translate): Readonly<Rec
     items: entries.map((entry) =>
       entryItem(entry, { owner: `${server.id} ${client.id}`, suffix: ` → ${client.name}`, note: noteOf(entry) }, t),
     ),
-    empty: server.status === 'down' ? t('inside-watches.down', { name: server.name }) : empty,
+    empty:
+      server.status === 'down'
+        ? t('inside-watches.down', { name: server.name })
+        : t('inside-watches.noneFor', { name: client.name }),
     isChanged: entries.some(({ change }) => change !== null),
   });
   const inTable = (name: WatchKind): Cell =>
@@ -49,6 +52,9 @@ export function cellsOf(row: WatchRow, now: Instant, t: Translate): Readonly<Rec
       onServer.filter(({ table }) => table === name),
       ({ isLasting }) => (isLasting ? t('inside-watches.stays') : ''),
     );
+  const lasting = onServer.filter(({ isLasting }) => isLasting);
+  const isInBoth = ({ isLasting, table, path, change }: Entry): boolean =>
+    isLasting && lasting.some((other) => other.table !== table && other.path === path && other.change === change);
   const events = (list: readonly WatchEvent[], look: Look, note: string): readonly QueueItem[] =>
     list.map(({ type, path }) => ({
       key: `${client.id} ${type} ${path}`,
@@ -64,7 +70,10 @@ export function cellsOf(row: WatchRow, now: Instant, t: Translate): Readonly<Rec
   return {
     data: inTable('data'),
     children: inTable('children'),
-    server: tableCell(onServer, ({ table }) => tableNames[table]),
+    server: tableCell(
+      onServer.filter((entry) => entry.table === 'data' || !isInBoth(entry)),
+      (entry) => (isInBoth(entry) ? t('inside-watches.both') : tableNames[entry.table]),
+    ),
     wire: { items: events(row.travelling, looks.ink, ''), empty: linkText(row, t), isChanged: false },
     client: {
       items: entries.map((entry) =>

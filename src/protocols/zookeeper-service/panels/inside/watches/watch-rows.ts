@@ -5,7 +5,7 @@ import type { Facts } from '../../../../../engine/kernel/protocol';
 import { actorOf } from '../../../../../engine/kernel/run';
 import { messageOf } from '../../../../../engine/kernel/step-event';
 import type { Step } from '../../../../../engine/kernel/trace';
-import { nameIn, type Process, processOf, type World } from '../../../../../engine/kernel/world';
+import { isRunning, nameIn, type Process, processOf, type World } from '../../../../../engine/kernel/world';
 import type { ServerContext } from '../../../../zookeeper/model/state';
 import { underWay } from '../../../../zookeeper/panels/inside/requests/under-way';
 import { type WatchKind, watchKinds } from '../../../model/calls';
@@ -83,7 +83,7 @@ export function watchRows(last: LastStep): readonly WatchRow[] {
         {
           server: { ...partyOf(world, server), epoch: server.disk.stable.currentEpoch },
           client: partyOf(world, client),
-          link: isBlocked ? 'cut' : isHere && isConnected(context) ? 'open' : 'none',
+          link: isBlocked ? 'cut' : isHere && isConnected(context) && isRunning(server) ? 'open' : 'none',
           onServer,
           travelling,
           inClient,

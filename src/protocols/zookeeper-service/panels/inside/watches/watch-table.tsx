@@ -23,14 +23,14 @@ interface Layout {
 
 const wide: Layout = {
   size: 15,
-  wire: [356, 560],
-  names: [38, 52],
+  wire: [356, 556],
+  names: [38, 38],
   columns: [
     { column: 'data', x: 38, width: 154 },
     { column: 'children', x: 197, width: 154 },
-    { column: 'client', x: 612, width: 240 },
-    { column: 'waiting', x: 868, width: 165 },
-    { column: 'running', x: 1049, width: 165 },
+    { column: 'client', x: 594, width: 242 },
+    { column: 'waiting', x: 852, width: 173 },
+    { column: 'running', x: 1041, width: 173 },
   ],
 };
 
@@ -83,7 +83,7 @@ export function WatchTable({ rows, first, isNarrow }: TableProps): JSX.Element {
         x={(wire[0] + wire[1]) / 2}
         y={first.y - 12}
         text={t('inside-watches.direction')}
-        room={wire[1] - wire[0] - 6}
+        room={wire[1] - wire[0] - 14}
         anchor="middle"
         colour={colours.dim}
       />

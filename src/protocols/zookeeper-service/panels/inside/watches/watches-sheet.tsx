@@ -4,7 +4,6 @@ import { useWords } from '../../../../../engine/i18n/use-words';
 import type { ProcessId } from '../../../../../engine/kernel/ids';
 import { at } from '../../../../../engine/kernel/vector';
 import { colours, looks } from '../../../../../ui/views/inside/colours';
-import { fold } from '../../../../../ui/views/inside/fold';
 import { Chip, Label, SheetFrame } from '../../../../../ui/views/inside/parts';
 import type { Sheet, SheetProps } from '../../../../../ui/views/inside/sheet';
 import type { Service } from '../../../model/state';
@@ -30,9 +29,9 @@ function WatchesDrawing(props: SheetProps<Service>): JSX.Element {
   const top = isNarrow ? 66 : 52;
   const room = height - top - noteHeight - (isNarrow ? threadHeight : 0);
   const places = Math.floor(room / (isNarrow ? 58 : 46));
-  // The note has its own line, so it needs none of the places.
-  const { shown, hidden } = fold(all, all.length > places + 1 ? places + 1 : places, (row) => priorityOf(row, chosen));
-  const rows = shown.map((row) => ({ ...row, cells: cellsOf(row, now, t) }));
+  const shown = all.toSorted((a, b) => priorityOf(b, chosen) - priorityOf(a, chosen)).slice(0, places);
+  const hidden = all.filter((row) => !shown.includes(row));
+  const rows = all.filter((row) => shown.includes(row)).map((row) => ({ ...row, cells: cellsOf(row, now, t) }));
   const first = { x: 1, y: top, width: width - 2, height: Math.min(tallestRow, Math.floor(room / rows.length)) };
   const bottom = top + rows.length * first.height;
   const names = [...new Set(hidden.map(({ client }) => client.name))].join(', ');

@@ -18,12 +18,12 @@ interface CallerProps {
 export const clientQueues = ['outgoing', 'pending'] as const;
 
 /** Who asks, and what has become of it. */
-export function callerLines(caller: Caller | null, server: string, t: Translate): readonly string[] {
+export function callerLines(caller: Caller | null, server: string, isNarrow: boolean, t: Translate): readonly string[] {
   if (caller === null) return [t('inside-requests.noRequest')];
   const status = t(`inside-requests.caller.${caller.status}`, { server });
   return caller.type === 'direct'
     ? [t('inside-requests.asked', { server }), caller.text, status]
-    : [t('inside-requests.client', { name: caller.name }), status];
+    : [t(isNarrow ? 'inside-requests.client' : 'inside-requests.sendThread', { name: caller.name }), status];
 }
 
 export function CallerBox({ caller, lines, plan, isNarrow }: CallerProps): JSX.Element {

@@ -35,7 +35,7 @@ export function RequestsDrawing(props: SheetProps<ZooKeeper> & { readonly client
   const pair = [main, learner].flatMap((server) => server ?? []);
   const hidden = world.processes.length - pair.length - (second ? 1 : 0);
   const leftOut = hidden > 0 ? t('inside-requests.leftOut', { count: hidden }) : '';
-  const lines = callerLines(caller, caller?.server == null ? '' : nameIn(world, caller.server), t);
+  const lines = callerLines(caller, caller?.server == null ? '' : nameIn(world, caller.server), isNarrow, t);
   const reasonOf = ({ reason }: Stay): string =>
     t(`inside-requests.reason.${reason === 'acks' && acks?.need ? 'majority' : reason}`);
   const description = [...lines, ...phrasesOf(requests, reasonOf, t), leftOut].filter(Boolean).join('; ');

@@ -37,7 +37,7 @@ const follower: ServerPlan = {
   wires: {
     call: { path: path('176,219 312,219'), label: rect(204, 188, 90), messages: rect(232, 209, 60) },
     reply: { path: path('1175,241 1175,253 176,253') },
-    REQUEST: { path: path('374,197 374,78'), label: rect(292, 128, 72), messages: rect(366, 128, 70) },
+    REQUEST: { path: path('374,197 374,78'), label: rect(292, 128, 72), messages: rect(380, 128, 70) },
     PROPOSAL: { path: path('490,78 490,171 516,171'), label: rect(496, 128, 82), messages: rect(584, 128, 150) },
     ACK: { path: path('844,171 940,171 940,118'), label: rect(898, 128, 38), messages: rect(858, 161, 76) },
     COMMIT: commit,
