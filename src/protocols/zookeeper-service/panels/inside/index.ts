@@ -4,6 +4,8 @@ import { sheets as ensembleSheets, texts as ensembleTexts } from '../../../zooke
 import type { Service } from '../../model/state';
 import { onServers } from './on-servers';
 import { requestsSheet } from './requests/requests-sheet';
+import { sessionsSheet } from './sessions/sessions-sheet';
+import { startUpSheet } from './start-up-sheet';
 import { watchesSheet } from './watches/watches-sheet';
 
 export const texts = (): TextFiles => ({
@@ -11,11 +13,7 @@ export const texts = (): TextFiles => ({
   ...import.meta.glob<Texts>('./*/words/*.json', { import: 'default' }),
 });
 
-const own: readonly Sheet<Service>[] = [
-  requestsSheet,
-  // sessions
-  watchesSheet,
-];
+const own: readonly Sheet<Service>[] = [requestsSheet, startUpSheet, sessionsSheet, watchesSheet];
 
 /** A sheet of the service takes the place of ZooKeeper's with the same id. */
 const sheets = new Map([...ensembleSheets.map(onServers), ...own].map((sheet) => [sheet.id, sheet]));
