@@ -4,8 +4,10 @@ import type { LogEntry, LogRow, Logs } from '../../../../engine/kernel/story';
 import { nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { cachedRow } from '../../../shared/story';
 import type { Command } from '../../model/commands';
+import { peerOf } from '../../model/lead';
 import { agreeAt, entryAt, lastIndex } from '../../model/log';
 import type { Raft } from '../../model/state';
+import { others } from '../../model/turn';
 import { contextOf, leaderOf, type Server, stableOf } from '../cluster';
 import { writeText } from './entry-name';
 import { committedIn, overviewOf } from './overview';
@@ -22,10 +24,11 @@ export const logs = (world: World<Raft>): Logs => ({
 
 function progressIn(world: World<Raft>): LogProgress {
   const leader = leaderOf(world);
-  const role = leader === null ? null : contextOf(processOf(world, leader))?.role;
-  const followers = world.processes.flatMap(({ id }) => {
-    const peer = role?.type === 'leader' && id !== leader ? role.peers[id] : undefined;
-    return peer ? { id, matchIndex: peer.match, nextIndex: peer.next } : [];
+  const context = leader === null ? null : contextOf(processOf(world, leader));
+  if (context === null) return { leader, followers: [] };
+  const followers = others(context).map((id) => {
+    const { match, next } = peerOf(context, id);
+    return { id, matchIndex: match, nextIndex: next };
   });
   return { leader, followers };
 }
