@@ -9,6 +9,7 @@ import { tellInParts } from '../engine/story/telling';
 import type { PageStore } from '../state/page/contract';
 import { createPage } from '../state/page/create-page';
 import { currentState, followCurrentRun } from '../state/page/current-run';
+import { followRunViews } from '../state/page/follow-run-views';
 import { memoryOver } from '../state/page/memory';
 import { prefersCalm } from '../state/page/prefers-calm';
 import { routeAt } from '../state/page/routes';
@@ -72,6 +73,7 @@ function firstPage(registry: Registry): PageStore {
   const page = createPage(createPlayer(registry, browserClock(window), manner), memory);
   watchDownloads(window, () => currentState(page).tell(missingNotice));
   followRoot(page, window);
+  followRunViews(page);
   guardCode(page);
   collectText(() => page.getState().where.dialog?.id === 'picker');
   attachKeyboard(document, page);

@@ -65,7 +65,7 @@ const table: Readonly<Record<string, readonly string[]>> = {
   'engine/exam': engine('kernel scenario runs checker findings'),
   'engine/exam/sandbox': ['engine/kernel', 'quickjs-emscripten-core', '@jitl/quickjs-wasmfile-release-sync'],
   'engine/sharing': [
-    ...engine('kernel scenario runs trace-formats i18n/languages story/view-facts'),
+    ...engine('kernel scenario runs trace-formats i18n/languages story/view-facts story/named-view'),
     'fflate',
     'valibot',
   ],

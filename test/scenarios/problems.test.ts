@@ -191,7 +191,7 @@ describe('wrong front matter', () => {
   it('lists all keys if one is unknown', () => {
     const read = readScript({ file: 'a.txt', text: '---\nbogus: 1\n---\n' }, [entry]);
     const keys = 'servers, observers, start, seed, timing, config, disks, rules';
-    const common = 'title, summary, group, covers, beside, compares, question, entrance, opens, protocol';
+    const common = 'title, summary, group, covers, beside, compares, question, entrance, opens, view, protocol';
     expect(read.ok ? '' : problemText(read.problems[0] ?? failed(), english.words)).toContain(`${keys}, ${common}`);
   });
 

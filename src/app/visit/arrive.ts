@@ -137,6 +137,7 @@ export function forgetLink({ history, location }: Pick<Window, 'history' | 'loca
   if (unreadLink.getState() === linkIn(location)) return;
   const query = new URLSearchParams(location.search);
   if (query.has('embed') || (location.hash === '' && !query.has('scenario'))) return;
+  if (query.has('view')) query.delete('sheet');
   for (const name of [...placeWords, 'view']) query.delete(name);
   const rest = query.toString();
   const kept = routeAt(location.hash) === null ? '' : location.hash;

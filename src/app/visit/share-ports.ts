@@ -2,9 +2,11 @@ import { ownValue } from '../../engine/kernel/own-value';
 import { pdfIn } from '../../engine/lessons/file-head';
 import { embedLink, iframeText } from '../../engine/sharing/embed-query';
 import { linkOf } from '../../engine/sharing/link';
+import { withSheet } from '../../engine/story/named-view';
 import { fitsLink, packLecture, withoutComments } from '../../features/lecture/model/lecture-link';
 import { loadedLectures } from '../../features/lecture/ui/loaded-lectures';
 import type { SharePorts } from '../../features/share/ui/ports';
+import { chosenSheet } from '../../state/page/chosen-sheet';
 import type { PageStore } from '../../state/page/contract';
 import { isViewFull } from '../../state/page/full-view';
 import type { Route } from '../../state/page/route';
@@ -25,7 +27,13 @@ export const sharePorts = (page: PageStore, location: Pick<Location, 'origin' | 
     if (!fitsLink(text)) return { reason: 'pictures', save };
     return pdfIn(text) === null ? null : { reason: 'pdf', save };
   },
-  link: () => linkOf(savedPresent(page), `${location.origin}${location.pathname}`, viewOn(page), isViewFull()),
+  link: () =>
+    linkOf(
+      savedPresent(page),
+      `${location.origin}${location.pathname}`,
+      withSheet(viewOn(page), chosenSheet()),
+      isViewFull(),
+    ),
   iframe: (link, title, wishes) => iframeText(embedLink(link, wishes), title, size),
 });
 

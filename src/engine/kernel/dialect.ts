@@ -67,7 +67,7 @@ export interface Problem {
 
 /** The keys that the front matter of every scenario can have. All other keys belong to the protocol. */
 export const commonKeys: readonly string[] =
-  'title summary group covers beside compares question entrance opens protocol revision'.split(' ');
+  'title summary group covers beside compares question entrance opens view protocol revision'.split(' ');
 
 /** Turns `scenario.oneOf DIFF, TRUNC, SNAP` into a sentence: the id of a text, then the value of `what`. */
 export function expectedSentence(expected: string): Sentence {

@@ -5,6 +5,7 @@ import type { Dialect } from './dialect';
 import type { BeforeJoins, Joining } from './joining';
 import type { Protocol, ProtocolTypes } from './protocol';
 import type { PuzzleMaker } from './puzzle';
+import type { SheetName } from './sheet-names';
 import type { Sizing } from './sizing';
 import type { Story } from './story';
 import type { Trace } from './trace';
@@ -31,6 +32,8 @@ export interface ProtocolEntry<P extends ProtocolTypes = ProtocolTypes> {
   readonly znodes?: () => Promise<Znodes<P>>;
   /** The view without which its runs make no sense. Every screen that names no view shows it below the cards. */
   readonly mainView?: 'znodes';
+  /** Its sheets of the view Inside, for lists that must not load them. */
+  readonly sheets?: readonly SheetName[];
   /** The view that Play shows until the user chooses one. Without it or a main view, that is Messages. */
   readonly firstView?: 'states';
   /** Loads what it can say about its logs: who can win, and why a state cannot occur. */

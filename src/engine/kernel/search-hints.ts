@@ -1,3 +1,5 @@
+import type { SheetName } from './sheet-names';
+
 /** What the search knows about a protocol besides its texts. The keys are links as in a lesson, such as `run:ops-1`. */
 export interface SearchHints {
   /** What a newcomer who types only the name of the protocol should read. */
@@ -26,6 +28,8 @@ export interface Tool {
   readonly id: `overview-${string}`;
   /** The address of its screen, such as `#table=costs`. A dialog has none. */
   readonly address?: string;
+  /** The sheet of the view Inside that it shows in place of a dialog. If the current run lacks that, the shipped `run` opens. */
+  readonly sheet?: { readonly name: SheetName; readonly run: string };
   /** The text of the button that opens it. */
   readonly labelId: string;
   /** The text of its most important answer. */

@@ -1,6 +1,7 @@
 import { linesOf, readHistory } from '../histories/read-history';
 import type { ProtocolEntry } from '../kernel/entry';
 import type { Instant } from '../kernel/ids';
+import { sheetViews } from '../kernel/sheet-names';
 import { countedFromNow } from '../questions/course';
 import type { StepCount } from '../questions/limits';
 import { fail, succeed, type Tried } from '../questions/mistake';
@@ -20,7 +21,7 @@ export interface Library extends Registry {
 }
 
 /** What the picture has besides the cards: nothing, their disks, or a view. */
-export const pictures = ['cards', 'disks', ...viewNames] as const;
+export const pictures = ['cards', 'disks', ...viewNames, ...sheetViews] as const;
 export type Picture = (typeof pictures)[number];
 
 /** A run up to a moment. A stop shows it from the instant `from` on. */
@@ -117,7 +118,7 @@ function direct(staging: Staging, word: string, rest: Direction, means: Means): 
     case 'open':
       return begunWith(staging, open(staging, rest, means));
     case 'show': {
-      const picture = pictures.find((each) => each === text);
+      const picture = pictures.find((each) => each === text.replace(/\s+/g, ' '));
       return picture ? succeed({ ...staging, picture }) : fail(place, text, `scenario.oneOf ${pictures.join(', ')}`);
     }
     case 'back': {

@@ -1,4 +1,5 @@
 import type { ProtocolEntry } from '../kernel/entry';
+import type { SheetView } from '../kernel/sheet-names';
 import type { Texts } from '../scenario/command';
 import type { CutSource } from '../scenario/script';
 import { beginCourse, type Course, countedFromNow, follow } from './course';
@@ -14,6 +15,7 @@ import {
   readMap,
   readNamed,
   readPassages,
+  readView,
 } from './study-file';
 import { alternativesIn, filled, type Values } from './values';
 
@@ -38,6 +40,7 @@ interface Experiment {
   readonly each: Named | undefined;
   /** It finds the last of these alternatives with which all expectations hold. */
   readonly most: Named | undefined;
+  readonly view: SheetView | undefined;
 }
 
 export function readBackground(source: CutSource): Tried<Background> {
@@ -61,15 +64,25 @@ export function readBackground(source: CutSource): Tried<Background> {
 
 function readExperiment(source: CutSource, name: string): Tried<Experiment> {
   const path = ['runs', name];
-  const fields = readMap(source, path, ['each', 'most', 'setup', 'run']);
+  const fields = readMap(source, path, ['each', 'most', 'setup', 'run', 'view']);
   const setup = fields.ok ? readMap(source, [...path, 'setup']) : fields;
   if (!setup.ok) return setup;
   const lines = readBlock(source, [...path, 'run']);
   if (!lines.ok) return lines;
   const loops = tryEach(['each', 'most'], (key) => readNamed(source, [...path, key]));
   if (!loops.ok) return loops;
+  const view = readView(source, [...path, 'view']);
+  if (!view.ok) return view;
   const [each, most] = loops.value.map(([first]) => first);
-  return succeed({ name, place: placeOf(source, path), setup: setup.value, lines: lines.value, each, most });
+  return succeed({
+    name,
+    place: placeOf(source, path),
+    setup: setup.value,
+    lines: lines.value,
+    each,
+    most,
+    view: view.value,
+  });
 }
 
 /** A part of a page with its figures, and the run that shows it. */
@@ -79,6 +92,7 @@ export interface Block {
   /** What its texts were filled with. */
   readonly values: Values;
   readonly run: Course | null;
+  readonly view: SheetView | undefined;
 }
 
 /** Performs the runs of a page. A line that names a run with `each` appears once for each alternative. */
@@ -89,14 +103,15 @@ export function blocksOf({ runs, passages }: Background, entries: readonly Proto
     Object.entries(courses.value[i]?.[0]?.values ?? {}).map(([key, value]) => [`${name}.${key}`, value]),
   );
   const blocks = tryEach(passages, ({ key, name, texts, place }) => {
-    const own = name === '' ? [null] : courses.value[runs.findIndex((run) => run.name === name)];
+    const position = runs.findIndex((run) => run.name === name);
+    const own = name === '' ? [null] : courses.value[position];
     if (own === undefined) return fail(place, name, `scenario.oneOf ${runs.map((run) => run.name).join(', ')}`);
     const inLanguages = (values: Values): Texts =>
       Object.fromEntries(Object.entries(texts).map(([language, text]) => [language, filled(text, values)]));
     return succeed(
       own.map((run) => {
         const values: Values = { ...Object.fromEntries(shared), ...run?.values };
-        return { key, run, values, texts: inLanguages(values) };
+        return { key, run, view: runs[position]?.view, values, texts: inLanguages(values) };
       }),
     );
   });

@@ -1,8 +1,8 @@
 import { crc32 } from '../trace-formats/crc32';
 import type { Fields, Passage } from './study-file';
 
-/** These only put a question into lists. */
-const listingOnly: readonly string[] = ['topic', 'first', 'covers'];
+/** These only put a question into lists, or choose the picture of its answer. */
+const listingOnly: readonly string[] = ['topic', 'first', 'covers', 'view', 'until'];
 
 /** An answer can be written as one of these texts. */
 const answerKeys: readonly string[] = ['option', 'why'];

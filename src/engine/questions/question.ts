@@ -1,3 +1,4 @@
+import type { SheetView } from '../kernel/sheet-names';
 import type { Place } from '../scenario/problem';
 import type { CutSource } from '../scenario/script';
 import { meantAscii } from '../text/typed-signs';
@@ -16,6 +17,7 @@ import {
   readMap,
   readNamed,
   readPassages,
+  readView,
 } from './study-file';
 import { type Topic, topics } from './topics';
 import { countPlaceholders } from './values';
@@ -37,6 +39,9 @@ export interface Question {
   /** Up to 12, its place among the questions that a newcomer gets first. A larger number only puts it early in its topic. */
   readonly first: number | null;
   readonly covers: readonly string[];
+  /** What the answer shows in the place of the stage, and the condition at which its replay ends, or an empty text. */
+  readonly view: SheetView | undefined;
+  readonly viewUntil: Line;
   readonly vary: readonly Named[];
   /** The name of a maker of puzzles, or an empty text. */
   readonly draw: Line;
@@ -56,7 +61,7 @@ export interface Question {
   readonly passages: readonly Passage[];
 }
 
-const fieldNames = 'topic kind first covers vary draw setup run options why as goal yours'.split(' ');
+const fieldNames = 'topic kind first covers vary draw setup run options why as goal yours view until'.split(' ');
 const passageKeys = 'title ask hint option why says because not real yours lost point next reply notes'.split(' ');
 
 export function readQuestion(source: CutSource): Tried<Question> {
@@ -80,6 +85,10 @@ export function readQuestion(source: CutSource): Tried<Question> {
   if (!goal.ok) return goal;
   const draw = readLine(source, ['draw'], '');
   if (!draw.ok) return draw;
+  const view = readView(source, ['view']);
+  if (!view.ok) return view;
+  const viewUntil = readLine(source, ['until'], '');
+  if (!viewUntil.ok) return viewUntil;
   const setups = readSetups(source);
   if (!setups.ok) return setups;
   const run = readRun(source);
@@ -91,6 +100,8 @@ export function readQuestion(source: CutSource): Tried<Question> {
     ...{ id: source.file.replace(/^.*[/\\]|\.txt$/g, ''), place: placeOf(source, []), covers: coversIn(source) },
     ...{ topic: topic.value, kind: kind.value, first: Number(fields.value.first) || null },
     draw: draw.value,
+    view: view.value,
+    viewUntil: viewUntil.value,
     vary: vary.map(withProperSigns),
     ...{ options, reasons, as: as.value, goal: goal.value, passages: passages.value },
     edition: editionOf(fields.value, passages.value),

@@ -1,3 +1,4 @@
+import { expectedSheetView, readSheetView, type SheetView } from '../kernel/sheet-names';
 import type { Texts } from '../scenario/command';
 import type { Place } from '../scenario/problem';
 import type { CutSource } from '../scenario/script';
@@ -39,6 +40,12 @@ export function readLine(source: CutSource, path: Path, byDefault?: string): Tri
   return typeof text === 'string'
     ? succeed({ text, place: placeOf(source, path) })
     : wrong(source, path, 'study.expected.text');
+}
+
+export function readView(source: CutSource, path: Path): Tried<SheetView | undefined> {
+  const value = valueAt(source, path);
+  const view = value === undefined ? value : readSheetView(value);
+  return view === null ? wrong(source, path, expectedSheetView) : succeed(view);
 }
 
 /** A map of the front matter. The default is an empty one. If `keys` are given, it can have only these. */

@@ -2,6 +2,7 @@ import { commonKeys, expectedSentence, type Problem } from '../kernel/dialect';
 import type { ProtocolEntry } from '../kernel/entry';
 import type { ProtocolTypes } from '../kernel/protocol';
 import { atRevision, currentRevision, refuseEarlyCode } from '../kernel/revision';
+import { expectedSheetView, readSheetView } from '../kernel/sheet-names';
 import type { Trace } from '../kernel/trace';
 import type { Setup } from '../kernel/world';
 import { meantAscii } from '../text/typed-signs';
@@ -121,6 +122,8 @@ export function readHeader(fields: Readonly<Record<string, unknown>>): Header {
   for (const key of ['entrance', 'opens'])
     if (!/^[1-9]\d{0,2}$/.test(meantAscii(String(fields[key] ?? 1))))
       problems.push({ path: [key], found: foundIn(fields[key]), expected: 'scenario.numberIn 1..999' });
+  if (fields.view !== undefined && readSheetView(fields.view) === null)
+    problems.push({ path: ['view'], found: foundIn(fields.view), expected: expectedSheetView });
   const revision = meantAscii(String(fields.revision ?? currentRevision));
   const isKnown = /^[1-9]\d{0,8}$/.test(revision) && Number(revision) <= currentRevision;
   if (!isKnown)

@@ -1,5 +1,7 @@
 import type { Sentence } from '../kernel/describe';
-import { isViewName, type ViewName, viewNames } from '../story/view-facts';
+import { sheetNames } from '../kernel/sheet-names';
+import { type NamedView, withSheet } from '../story/named-view';
+import { isViewName, viewNames } from '../story/view-facts';
 import { crc32 } from '../trace-formats/crc32';
 import { fromBase64Url, toBase64Url } from './base64url';
 import { deflate, inflate } from './deflate';
@@ -26,7 +28,7 @@ export type MadeLink =
   | { readonly ok: false; readonly problem: Sentence };
 
 /** Creates a link to a saved run. `base` is the address of the page. */
-export async function linkOf(saved: SavedRun, base: string, view?: ViewName, isFull = false): Promise<MadeLink> {
+export async function linkOf(saved: SavedRun, base: string, view?: NamedView, isFull = false): Promise<MadeLink> {
   // Do not create a link that the page could not open.
   const read = readSavedRun(saved);
   if (!read.ok) return read;
@@ -34,7 +36,7 @@ export async function linkOf(saved: SavedRun, base: string, view?: ViewName, isF
   const fragment = place ?? packed(saved);
   if (fragment.length > limits.link)
     return { ok: false, problem: { id: 'sharing.limit.link', values: { found: fragment.length, most: limits.link } } };
-  const link = `${base.replace(/#.*$/s, '')}#${fragment}${view ? `&view=${view}` : ''}${isFull ? '&full=1' : ''}`;
+  const link = `${base.replace(/#.*$/s, '')}#${fragment}${view ? `&view=${view.replace(' ', '&sheet=')}` : ''}${isFull ? '&full=1' : ''}`;
   const isLong = link.length > limits.comfortableLink;
   return { ok: true, link, isLong, isShipped: saved.origin.type === 'shipped', isName: place !== null };
 }
@@ -67,10 +69,15 @@ interface Address {
 
 /** Any link to a run can name a view, after its first word. */
 const viewWord = /&view=([^&]*)/;
+const sheetWord = /&sheet=([^&]*)/;
 
 /** The view that an address names, in its query or else in its fragment. */
-export const viewIn = ({ hash, search }: Address): ViewName | null =>
-  [new URLSearchParams(search).get('view'), viewWord.exec(hash)?.[1]].find(isViewName) ?? null;
+export function viewIn({ hash, search }: Address): NamedView | null {
+  const query = new URLSearchParams(search);
+  const [ofQuery, ofFragment] = [query.get('view'), viewWord.exec(hash)?.[1]];
+  if (isViewName(ofQuery)) return withSheet(ofQuery, query.get('sheet'));
+  return isViewName(ofFragment) ? withSheet(ofFragment, sheetWord.exec(hash)?.[1]) : null;
+}
 
 const fullWord = /&full=([^&]*)/;
 
@@ -87,10 +94,15 @@ export async function readLink(address: Address): Promise<Linked> {
     const values = { found: view, expected: viewNames.join(', ') };
     return { type: 'problem', problem: { id: 'sharing.problem.view', values } };
   }
+  const sheet = sheetWord.exec(address.hash)?.[1];
+  if (sheet !== undefined && (view === undefined || withSheet(view, sheet) === view)) {
+    const values = { found: sheet, expected: sheetNames.join(', ') };
+    return { type: 'problem', problem: { id: 'sharing.problem.sheet', values } };
+  }
   const full = fullWord.exec(address.hash)?.[1] ?? '0';
   if (full !== '0' && full !== '1')
     return { type: 'problem', problem: { id: 'sharing.problem.full', values: { found: full } } };
-  const fragment = address.hash.replace(/^#/, '').replace(viewWord, '').replace(fullWord, '');
+  const fragment = address.hash.replace(/^#/, '').replace(viewWord, '').replace(sheetWord, '').replace(fullWord, '');
   if (fragment.startsWith(runKey)) return readRun(fragment.slice(runKey.length));
   if (fragment.startsWith(placeKey)) return asLinked(readPlace(fragment));
   if (fragment === '') return inQuery(address.search);

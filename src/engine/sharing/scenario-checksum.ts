@@ -12,6 +12,7 @@ const wordsOnly: readonly string[] = [
   'question',
   'entrance',
   'opens',
+  'view',
 ];
 
 /** The checksum of everything that determines the run of a scenario: its setup and its commands. */

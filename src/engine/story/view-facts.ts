@@ -48,6 +48,8 @@ export const viewNames = Object.keys(rows) as readonly ViewName[];
 
 export const isViewName = (name: unknown): name is ViewName => viewNames.includes(name as ViewName);
 
-/** For a choice among views and other things, such as the cards. Those have no facts. */
-export const factsOfView = (name: string | null | undefined): Partial<ViewFacts> =>
-  isViewName(name) ? viewFacts[name] : {};
+/** For a choice among views and other things, such as the cards. Those have no facts. A sheet can follow the name. */
+export function factsOfView(named: string | null | undefined): Partial<ViewFacts> {
+  const name = named?.split(' ')[0];
+  return isViewName(name) ? viewFacts[name] : {};
+}

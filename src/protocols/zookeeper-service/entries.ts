@@ -1,4 +1,5 @@
 import { entryOf, type ProtocolEntry } from '../../engine/kernel/entry';
+import { sheetNames } from '../../engine/kernel/sheet-names';
 import { withFaults } from '../shared/faults/with-faults';
 import { zookeeperEntry } from '../zookeeper/entries';
 import { dialect } from './explain/dialect/dialect';
@@ -25,5 +26,6 @@ export const serviceEntry: ProtocolEntry<Service> = {
   answers: async () => (await import('./explain/answers')).answers,
   znodes: async () => (await import('./explain/znodes')).znodes,
   mainView: 'znodes',
+  sheets: sheetNames,
 };
 export const entries = [entryOf(serviceEntry)];

@@ -17,6 +17,7 @@ export const zookeeperEntry: ProtocolEntry<ZooKeeper> = {
   dialect: withCode(dialect, zookeeper),
   sizing,
   firstView: 'states',
+  sheets: ['votes', 'requests', 'catch-up', 'start-up'],
   clients: 'zookeeper-service',
   znodes: async () => (await import('./explain/znodes')).znodes,
   annotator: async () => (await import('./explain/annotator')).annotator,

@@ -1,9 +1,17 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 
-/** The id of a sheet of the view Inside. With null, or in a run that lacks this sheet, Auto chooses. */
-const store = createStore<string | null>()(() => null);
+/** Ids of sheets of the view Inside. With null, or in a run that lacks the sheet, Auto chooses. */
+interface Choice {
+  readonly sheet: string | null;
+  /** The one that the current run names. It shows until the user chooses. */
+  readonly ofRun: string | null;
+}
 
-export const chosenSheet: () => string | null = store.getState;
-export const chooseSheet = (id: string | null): void => store.setState(id, true);
-export const useChosenSheet = (): string | null => useStore(store);
+const store = createStore<Choice>()(() => ({ sheet: null, ofRun: null }));
+const sheetOf = ({ sheet, ofRun }: Choice): string | null => ofRun ?? sheet;
+
+export const chosenSheet = (): string | null => sheetOf(store.getState());
+export const chooseSheet = (sheet: string | null): void => store.setState({ sheet, ofRun: null });
+export const setSheetOfRun = (ofRun: string | null): void => store.setState({ ofRun });
+export const useChosenSheet = (): string | null => useStore(store, sheetOf);

@@ -1,24 +1,28 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { ProtocolEntry } from '../../engine/kernel/entry';
+import { type NamedView, sheetNameIn, viewNameIn } from '../../engine/story/named-view';
 import type { ViewName } from '../../engine/story/view-facts';
 import { usePlayer } from '../player/use-player';
+import { chooseSheet, setSheetOfRun } from './chosen-sheet';
 
 interface Choice {
   /** For every run that offers it. With null, a screen shows its usual view, and the sheet of a phone is closed. */
   readonly view: ViewName | null;
   /** Whether it was chosen for a run with a main view. A choice in another run must not hide that view. */
   readonly replacesMain: boolean;
+  /** The one that the current run names. It shows until the user chooses. */
+  readonly ofRun: ViewName | null;
 }
 
-const store = createStore<Choice>()(() => ({ view: null, replacesMain: false }));
+const store = createStore<Choice>()(() => ({ view: null, replacesMain: false, ofRun: null }));
 
-const viewOf = ({ view, replacesMain }: Choice, { mainView }: ProtocolEntry): ViewName | null =>
-  replacesMain ? view : (mainView ?? view);
+const viewOf = ({ view, replacesMain, ofRun }: Choice, { mainView }: ProtocolEntry): ViewName | null =>
+  ofRun ?? (replacesMain ? view : (mainView ?? view));
 
 /** `entry` is that of the run for which the view is chosen. */
 export const chooseView = (view: ViewName | null, entry: ProtocolEntry): void =>
-  store.setState({ view, replacesMain: entry.mainView !== undefined });
+  store.setState({ view, replacesMain: entry.mainView !== undefined, ofRun: null });
 export const chosenView = (entry: ProtocolEntry): ViewName | null => viewOf(store.getState(), entry);
 
 export function useChosenView(): ViewName | null {
@@ -27,7 +31,14 @@ export function useChosenView(): ViewName | null {
 }
 
 /** A link without a view is older than the views, and its author has seen the time line. */
-export const chooseLinkedView = (named: ViewName | null, entry: ProtocolEntry): void =>
-  named === null
-    ? store.setState(({ view }) => ({ view: view ?? 'time', replacesMain: false }))
-    : chooseView(named, entry);
+export function chooseLinkedView(named: NamedView | null, entry: ProtocolEntry): void {
+  if (named === null) return store.setState(({ view }) => ({ view: view ?? 'time', replacesMain: false }));
+  chooseView(viewNameIn(named), entry);
+  chooseSheet(sheetNameIn(named));
+}
+
+/** The next run gets the user's own choice back. */
+export function setViewOfRun(named: NamedView | null): void {
+  store.setState({ ofRun: viewNameIn(named) });
+  setSheetOfRun(sheetNameIn(named));
+}

@@ -12,12 +12,16 @@ interface ViewPaneProps extends ViewProps {
 const units = (length: number): string => `calc(${length} * var(--u))`;
 
 /** One view, in an element of the size of its box. */
-export function ViewPane({ view, box, isEditable, time }: ViewPaneProps): JSX.Element {
+export function ViewPane({ view, sheet, box, isEditable, time }: ViewPaneProps): JSX.Element {
   const { Picture } = views[view];
   const isFull = useIsViewFull();
   return (
     <div className="band-view" style={{ width: units(box.width), height: units(box.height) }}>
-      {viewFacts[view].isTimeLine && time ? time(box) : <Picture box={box} isEditable={isEditable} isFull={isFull} />}
+      {viewFacts[view].isTimeLine && time ? (
+        time(box)
+      ) : (
+        <Picture box={box} sheet={sheet} isEditable={isEditable} isFull={isFull} />
+      )}
     </div>
   );
 }

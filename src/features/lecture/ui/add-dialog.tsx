@@ -6,6 +6,8 @@ import { inLanguage } from '../../../engine/lessons/lesson-text';
 import type { Stretch } from '../../../engine/lessons/staging';
 import { currentTrace } from '../../../engine/runs/selectors';
 import type { Diagnostic } from '../../../engine/scenario/problem';
+import { withSheet } from '../../../engine/story/named-view';
+import { useChosenSheet } from '../../../state/page/chosen-sheet';
 import { runsOf } from '../../../state/page/current-run';
 import { usePage } from '../../../state/page/use-page';
 import { isChanged, sharedSteps } from '../../../state/player/branches/branches';
@@ -38,7 +40,7 @@ export function AddDialog(): JSX.Element {
   const t = useWords();
   const desk = useDesk();
   const language = usePage((page) => page.language);
-  const picture = useShownView();
+  const picture = withSheet(useShownView(), useChosenSheet());
   const [runs] = useState(() => runsOf(desk.main.getState()).map((run) => run.getState()));
   const [[stretch, second]] = useState(() => runs.map(presentStretch) as [Stretch, Stretch?]);
   const lectures = new Map(newestFirst(desk.store.getState()));

@@ -1,10 +1,12 @@
 import { type CSSProperties, type JSX, useRef, useState } from 'react';
 import { sampleHistory } from '../../../engine/histories/write-history';
 import { useWords } from '../../../engine/i18n/use-words';
+import type { ProtocolEntry } from '../../../engine/kernel/entry';
 import { instant } from '../../../engine/kernel/ids';
 import { type PerformedStop, takesHistory } from '../../../engine/lessons/perform-lesson';
 import { stretchOf } from '../../../engine/lessons/position';
 import { pictures, type Stretch } from '../../../engine/lessons/staging';
+import { sheetNameIn } from '../../../engine/story/named-view';
 import { isViewName } from '../../../engine/story/view-facts';
 import { PageProvider } from '../../../state/page/use-page';
 import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
@@ -96,7 +98,7 @@ function Tools({ stop, isTurned, turn }: ToolsProps): JSX.Element {
             data-testid="lecture-picture"
             value={!hasRun ? 'history' : pictureFor(stretch.entry, stop.picture)}
             values={takesHistory(stop) ? [...ofRun, 'history' as const] : ofRun}
-            say={(each) => t(isViewName(each) ? `story.view.${each}.stop` : `lecture.picture.${each}`)}
+            say={(each) => t(labelOf(each, stretch.entry))}
             choose={(picture) =>
               restage(
                 picture === 'history' ? { ...stop, history: sampleHistory } : { ...stop, picture, history: undefined },
@@ -115,4 +117,10 @@ function Tools({ stop, isTurned, turn }: ToolsProps): JSX.Element {
       />
     </div>
   );
+}
+
+function labelOf(picture: string, { portrait }: ProtocolEntry): string {
+  const sheet = sheetNameIn(picture);
+  if (sheet !== null) return `${portrait.catalogue}.sheet.${sheet}.title`;
+  return isViewName(picture) ? `story.view.${picture}.stop` : `lecture.picture.${picture}`;
 }

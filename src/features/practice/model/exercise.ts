@@ -2,6 +2,7 @@ import type { Sentence } from '../../../engine/kernel/describe';
 import type { ProtocolEntry } from '../../../engine/kernel/entry';
 import { ownValue } from '../../../engine/kernel/own-value';
 import type { Figure } from '../../../engine/kernel/puzzle';
+import type { SheetView } from '../../../engine/kernel/sheet-names';
 import type { Token } from '../../../engine/kernel/story';
 import type { StepCount } from '../../../engine/questions/limits';
 import type { Kind, Topic } from '../../../engine/questions/question';
@@ -35,6 +36,10 @@ export interface Exercise {
   readonly prompts: readonly [Prompt, ...Prompt[]];
   /** The run to its end. The page must not show it before the user has answered. */
   readonly whole: AnyTrace;
+  /** What the answer shows in the place of the stage. */
+  readonly view?: SheetView | undefined;
+  /** The part of `whole` that the answer replays, if the end would no longer show the reason. */
+  readonly replayed?: AnyTrace | undefined;
   /** What is true, and why. */
   readonly says: Wording;
   readonly because: Wording;

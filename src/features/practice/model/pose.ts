@@ -2,14 +2,17 @@ import type { ProtocolEntry } from '../../../engine/kernel/entry';
 import type { Puzzle } from '../../../engine/kernel/puzzle';
 import { between, seeded } from '../../../engine/kernel/random';
 import { currentRevision } from '../../../engine/kernel/revision';
+import { rewind } from '../../../engine/kernel/run';
 import { last, slice, toArray } from '../../../engine/kernel/vector';
 import { atQuestion, beginCourse, type Course, follow, followLoosely } from '../../../engine/questions/course';
 import { isOverLimit, newStepCount, studyLimits } from '../../../engine/questions/limits';
 import { fail, succeed, type Tried, tooMuch } from '../../../engine/questions/mistake';
+import { firstPast, readTest } from '../../../engine/questions/probe';
 import type { Question } from '../../../engine/questions/question';
 import type { Fields } from '../../../engine/questions/study-file';
 import { merged } from '../../../engine/questions/study-file';
 import { alternativesIn, drawn, filled, filledLength, type Values } from '../../../engine/questions/values';
+import type { AnyTrace } from '../../../engine/runs/any-trace';
 import { foresee } from '../../../engine/runs/foresee';
 import { frontMatterText } from '../../../engine/runs/front-matter-text';
 import { tell } from '../../../engine/story/telling';
@@ -47,11 +50,22 @@ export function pose(
   if (isOverLimit(count)) return tooMuch(question.place, question.id, 'steps');
   if (first === undefined || other)
     return fail(question.place, other ?? '', `study.expected.noChance ${first?.answer}`);
+  const replayed = replayedPart(question, ended.value);
+  if (!replayed.ok) return replayed;
   const wrongRun = (answer: string): WrongRun | null => wrongRunOf(staged, beginning.value, answer);
   const source = { question: question.id, seed, edition: question.edition, revision };
   const shown = (prompt: Prompt): Prompt => (puzzle ? { ...prompt, figure: puzzle.figure } : prompt);
   const exercise = exerciseOf(staged, ended.value, [shown(first), ...later.map(shown)]);
-  return succeed({ ...exercise, whole: puzzle?.proof ?? exercise.whole, source, wrongRun });
+  return succeed({ ...exercise, whole: puzzle?.proof ?? exercise.whole, replayed: replayed.value, source, wrongRun });
+}
+
+function replayedPart({ viewUntil }: Question, ended: Course): Tried<AnyTrace | undefined> {
+  if (viewUntil.text === '') return succeed(undefined);
+  const test = readTest(ended, viewUntil);
+  if (!test.ok) return test;
+  const past = firstPast(ended, test.value);
+  // The edition ignores this condition, so a seed that never meets it must still give an exercise.
+  return succeed(past ? rewind(ended.trace, past.steps.length - 1) : undefined);
 }
 
 /** All that the seed decides before the run. */
@@ -138,6 +152,7 @@ function exerciseOf(
     title: said('title') ?? [],
     scenario: `${frontMatterText(asked.fields)}${commands.join('')}`,
     whole: ended.trace,
+    view: question.view,
     says: own('says') ?? options.find(({ name }) => name === answer)?.label ?? [],
     because: ofCase ?? own('because') ?? [],
     points: points.map((point) => wordingOf({ ...question, passages: [point] }, ended.values, 'point') ?? []),

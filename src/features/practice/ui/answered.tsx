@@ -8,6 +8,7 @@ import { useScene } from '../../../ui/layout/use-story';
 import type { Exercise, Prompt } from '../model/exercise';
 import type { Given } from '../model/round';
 import { answerText } from '../model/sheet';
+import { AnswerPicture } from './answer-picture';
 import { ExerciseStage } from './exercise-frame';
 import { Headline } from './headline';
 import { PromptPicture } from './prompt-picture';
@@ -55,7 +56,13 @@ export function Answered({ exercise, given, children }: AnsweredProps): JSX.Elem
         <Asked entry={entry} prompt={first} mine={mine} turn={turn} />
       ) : (
         wrong === null && (
-          <Proof {...{ entry, trace, steps, asked, remark, turn }} prompt={first} title={say(exercise.title)} />
+          <Proof
+            {...{ entry, trace, steps, asked, remark, turn }}
+            view={exercise.view}
+            replayed={own ?? exercise.replayed}
+            prompt={first}
+            title={say(exercise.title)}
+          />
         )
       )}
       <Headline {...(isAsked ? { claim: say(first.asks), reason: say(first.hint) } : { claim, reason })} />
@@ -70,7 +77,7 @@ export function Answered({ exercise, given, children }: AnsweredProps): JSX.Elem
   );
 }
 
-interface ProofProps {
+interface ProofProps extends Pick<Exercise, 'view' | 'replayed'> {
   readonly prompt: Prompt;
   readonly entry: ProtocolEntry;
   readonly trace: AnyTrace;
@@ -116,13 +123,13 @@ const seconds = 7;
 
 function Proof(props: ProofProps): JSX.Element {
   return (
-    <PageProvider page={usePlayed(props.entry, props.trace, props.steps, seconds)}>
+    <PageProvider page={usePlayed(props.entry, props.replayed ?? props.trace, props.steps, seconds)}>
       <Playing {...props} />
     </PageProvider>
   );
 }
 
-function Playing({ prompt, trace, asked, title, remark, turn }: ProofProps): JSX.Element {
+function Playing({ prompt, trace, asked, title, remark, turn, view }: ProofProps): JSX.Element {
   const t = useWords();
   const study = useStudy();
   const scene = useScene();
@@ -131,16 +138,16 @@ function Playing({ prompt, trace, asked, title, remark, turn }: ProofProps): JSX
   useRunKeys();
   return (
     <>
-      <div className="study-stage">
+      <AnswerPicture view={view}>
         <PromptPicture prompt={prompt} isAnswered />
-      </div>
+      </AnswerPicture>
       <div className="study-row">
         <p className="study-caption" data-testid="study-remark" data-remark={remark !== '' || undefined}>
           {remark || (hasRun && scene && t('study.replay', { says: t(scene.claim.says) }))}
         </p>
         {turn}
         {hasRun && (
-          <Button data-testid="study-watch" onClick={() => watch(study, trace, asked, title)}>
+          <Button data-testid="study-watch" onClick={() => watch(study, trace, asked, title, view)}>
             {t('study.watch')}
           </Button>
         )}
@@ -165,9 +172,9 @@ export function Decided({ exercise, prompt, mine, children }: DecidedProps): JSX
   return (
     <>
       <PageProvider page={usePlayed(exercise.entry, trace, trace.steps.length, seconds)}>
-        <div className="study-stage">
+        <AnswerPicture view={exercise.view}>
           <ExerciseStage />
-        </div>
+        </AnswerPicture>
       </PageProvider>
       <Headline claim={claim} reason={say(prompt.because ?? [])} />
       <div className="study-row">

@@ -1,5 +1,6 @@
 import { stepIndex } from '../../../engine/kernel/ids';
 import { rewind } from '../../../engine/kernel/run';
+import type { SheetView } from '../../../engine/kernel/sheet-names';
 import type { AnyTrace } from '../../../engine/runs/any-trace';
 import { foresee } from '../../../engine/runs/foresee';
 import { currentTrace } from '../../../engine/runs/selectors';
@@ -198,8 +199,9 @@ export function watch(
   trace: AnyTrace,
   steps: number,
   title: string,
+  view?: SheetView,
 ): void {
-  showAlone(main, { entries }, { trace, step: stepIndex(steps - 1) }, title);
+  showAlone(main, { entries }, { trace, step: stepIndex(steps - 1), view }, title);
   if (!isStartByHand()) currentState(main).play();
 }
 
@@ -207,7 +209,7 @@ export async function watchAttempt(study: Study, attempt: Attempt, title: string
   const task = taskFor(attempt);
   const library = await libraryFor(study, [task]);
   const posed = library && poseTask(task, library, '');
-  if (posed?.ok) watch(study, posed.value.whole, posed.value.prompts[0].past.steps.length, title);
+  if (posed?.ok) watch(study, posed.value.whole, posed.value.prompts[0].past.steps.length, title, posed.value.view);
   else if (posed)
     study.store.setState({ notice: { id: 'study.grade.unknown', values: { hasFile: true }, isError: true } });
 }

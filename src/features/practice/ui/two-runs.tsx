@@ -41,13 +41,13 @@ export function TwoRuns({ exercise, wrong, isYours }: TwoRunsProps): JSX.Element
       data-testid="study-two"
       data-columns={(entry.mainView !== undefined && kind !== 'phone') || undefined}
     >
-      <Run {...real} entry={entry} trace={whole} steps={prompts[0].past.steps.length} />
-      <Run {...yours} entry={entry} trace={wrong.trace} steps={wrong.asked + 1} />
+      <Run {...real} view={exercise.view} entry={entry} trace={whole} steps={prompts[0].past.steps.length} />
+      <Run {...yours} view={exercise.view} entry={entry} trace={wrong.trace} steps={wrong.asked + 1} />
     </div>
   );
 }
 
-interface RunProps {
+interface RunProps extends Pick<Exercise, 'view'> {
   readonly name: string;
   readonly rule: string;
   readonly result: string;
@@ -61,7 +61,7 @@ const seconds = 4;
 const [rowShare, columnShare] = [0.6, 0.45];
 const aboveCards = 12;
 
-function Run({ name, rule, result, entry, trace, steps }: RunProps): JSX.Element {
+function Run({ name, rule, result, entry, trace, steps, view }: RunProps): JSX.Element {
   const study = useStudy();
   const words = useWords();
   const page = useStoryMeasures();
@@ -87,7 +87,11 @@ function Run({ name, rule, result, entry, trace, steps }: RunProps): JSX.Element
   return (
     <section>
       <header>
-        <button type="button" className="text-link" onClick={() => watch(study, trace, steps, `${name}: ${rule}`)}>
+        <button
+          type="button"
+          className="text-link"
+          onClick={() => watch(study, trace, steps, `${name}: ${rule}`, view)}
+        >
           {name}
         </button>
         <p>{rule}</p>

@@ -1,4 +1,6 @@
+import type { SheetName } from '../../../engine/kernel/sheet-names';
 import { isViewName, type ViewName } from '../../../engine/story/view-facts';
+import { chooseSheet } from '../../../state/page/chosen-sheet';
 import { chooseView } from '../../../state/page/chosen-view';
 import type { PageStore } from '../../../state/page/contract';
 import { currentState } from '../../../state/page/current-run';
@@ -64,6 +66,11 @@ export function take(action: ViewName | keyof typeof perform, page: PageStore): 
   if (action !== 'study' && action !== 'quiz') page.getState().navigate(playRoute);
   if (isViewName(action)) showView(page, action);
   else perform[action](page);
+}
+
+export function showSheet(page: PageStore, sheet: SheetName): void {
+  take('inside', page);
+  chooseSheet(sheet);
 }
 
 export const pageActions: readonly PageAction[] = actionNames.map((action) => ({ action, cap: caps.get(action) }));

@@ -3,6 +3,7 @@ import type { Question } from '../../../engine/kernel/describe';
 import { isDeed, isMistaken } from '../../../engine/runs/command-line';
 import { currentTrace } from '../../../engine/runs/selectors';
 import type { Said } from '../../../engine/story/said';
+import { setViewOfRun } from '../../../state/page/chosen-view';
 import { followTo, openLink, openTool } from '../../../state/page/open-link';
 import { playRoute, type Route } from '../../../state/page/route';
 import { usePageStore } from '../../../state/page/use-page';
@@ -11,11 +12,12 @@ import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
 import { ask } from '../../../ui/caption/asking';
 import { chooseFile } from '../../../ui/files/choose-file';
 import { useWhenLoaded } from '../../../ui/late/use-when-loaded';
+import { offersSheet } from '../../../ui/views/inside/load-inside';
 import type { Result } from '../model/findable';
 import { isAboutRun, isQuestion } from '../model/intent';
 import type { FindPageProps } from './find-page';
 import type { ListedRun, ListedTool, Listing } from './listing';
-import { clusterSize, take } from './page-actions';
+import { clusterSize, showSheet, take } from './page-actions';
 import { besideHits, useAskThere, useOffered, useRunQuestions } from './run-questions';
 import { type Hit, useSearch } from './use-search';
 
@@ -113,6 +115,13 @@ export function useFind(props: FindPageProps): Find {
     setOpened(name);
     write('');
   };
+  const openSheet = ({ name, run }: NonNullable<ListedTool['sheet']>): void => {
+    if (offersSheet(player.getState().entry, name)) return showSheet(page, name);
+    whenLoaded(loadRun(run), (workshop) => {
+      openLink(page, { kind: 'run', id: run }, workshop);
+      setViewOfRun(`inside ${name}`);
+    });
+  };
   const choose = (choice: Choice): void => {
     const { navigate, openDialog } = page.getState();
     const { command, dismissNotice, stopAt } = player.getState();
@@ -123,7 +132,7 @@ export function useFind(props: FindPageProps): Find {
       return whenLoaded(loadRun(choice.id), (workshop) => openLink(page, { kind: 'run', id: choice.id }, workshop));
     if (isInCourse(choice)) return followTo(page, placeInCourse(choice));
     if (typeof choice === 'string') return command(choice) ? navigate(playRoute) : setRefused(true);
-    if ('labelId' in choice) return openTool(page, choice);
+    if ('labelId' in choice) return choice.sheet ? openSheet(choice.sheet) : openTool(page, choice);
     if ('action' in choice) {
       if (choice.action === 'build') return openDialog('builder', { cluster: { query, size: clusterSize(query) } });
       if (choice.action === 'own') return openGroup('own');

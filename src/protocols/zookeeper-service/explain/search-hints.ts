@@ -1,4 +1,5 @@
 import type { SearchHints, Tool } from '../../../engine/kernel/search-hints';
+import { sheetTool } from '../../zookeeper/explain/sheet-tool';
 import { symptoms } from './symptoms';
 
 const phrases: Readonly<Record<string, readonly string[]>> = { console: ['zkCli'], 'zoo-cfg': ['zoo.cfg'] };
@@ -11,7 +12,15 @@ export const toolOf = (name: string): Tool => ({
 });
 
 export const searchHints: SearchHints = {
-  tools: ['console', 'consistency', 'tree', 'zoo-cfg'].map(toolOf),
+  tools: [
+    ...['console', 'consistency', 'tree', 'zoo-cfg'].map(toolOf),
+    sheetTool('sessions', 'session-buckets', 'SessionTracker, SessionTrackerImpl, ExpiryQueue'),
+    sheetTool(
+      'watches',
+      'watch-kinds',
+      'WatchManager, ZKWatchManager, watchTable, watch2Paths, waitingEvents, EventThread',
+    ),
+  ],
   introductions: ['question:what-zookeeper-is', 'background:uses-and-guarantees'],
   terms: {
     'background:base': 'eventual consistency, soft state, 最终一致性',

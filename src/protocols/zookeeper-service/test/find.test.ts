@@ -45,8 +45,15 @@ describeSearch([
   ['fuzzy snapshot', 'running-fuzzy-snapshot'],
   ['stale read', 'session-stale-read'],
   ['zoo.cfg', 'overview-zoo-cfg'],
-  ['request processors', 'overview-processors'],
-  ['CommitProcessor', 'overview-processors'],
+  ['request processors', 'overview-inside-requests'],
+  ['CommitProcessor', 'overview-inside-requests'],
+  ['责任链', 'overview-inside-requests'],
+  ['SyncRequestProcessor', 'overview-inside-requests'],
+  ['recvset', 'overview-inside-votes'],
+  ['LearnerHandler', 'overview-inside-catch-up'],
+  ['FileTxnSnapLog', 'overview-inside-start-up'],
+  ['ExpiryQueue', 'overview-inside-sessions'],
+  ['ZKWatchManager', 'overview-inside-watches'],
 ]);
 
 it.each([

@@ -1,7 +1,31 @@
 import type { SearchHints } from '../../../engine/kernel/search-hints';
+import { sheetTool } from './sheet-tool';
 import { symptoms } from './symptoms';
 
+const processors = 'Leader Follower Observer ReadOnly Prep Proposal Sync Ack SendAck ToBeApplied Final'
+  .split(' ')
+  .map((name) => `${name}RequestProcessor`)
+  .join(', ');
+
 export const searchHints: SearchHints = {
+  tools: [
+    sheetTool('votes', 'fle-1', 'ballot box, recvset, outofelection, FastLeaderElection, 投票箱'),
+    sheetTool(
+      'requests',
+      'bc-1',
+      `request processors, CommitProcessor, ${processors}, SendThread, outgoingQueue, pendingQueue, 责任链, 请求处理链`,
+    ),
+    sheetTool(
+      'catch-up',
+      'rec-7-drill',
+      'LearnerHandler, syncFollower, committedLog, minCommittedLog, maxCommittedLog',
+    ),
+    sheetTool(
+      'start-up',
+      'rec-7-many-files',
+      'QuorumPeerMain, DatadirCleanupManager, ZKDatabase, FileTxnSnapLog, ServerCnxnFactory',
+    ),
+  ],
   introductions: ['question:recovery-in-order', 'run:bc-1'],
   terms: {
     'background:fault-tolerance': 'why a majority, quorum, minimum and maximum cluster size, 过半机制',

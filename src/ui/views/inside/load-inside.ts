@@ -2,6 +2,7 @@ import type { LanguageTag } from '../../../engine/i18n/languages';
 import { loadTexts } from '../../../engine/i18n/load-texts';
 import { assert } from '../../../engine/kernel/assert';
 import type { ProtocolEntry } from '../../../engine/kernel/entry';
+import type { SheetName } from '../../../engine/kernel/sheet-names';
 import type { Inside } from './sheet';
 
 /** How to load the sheets of each protocol, by its id. The app fills it. */
@@ -10,6 +11,9 @@ export const insideLoaders = new Map<string, () => Promise<Inside>>();
 /** Real logs do not tell what a server has in its memory. */
 export const hasInside = ({ protocol, continued }: ProtocolEntry): boolean =>
   continued === undefined && insideLoaders.has(protocol.id);
+
+export const offersSheet = (entry: ProtocolEntry, sheet: SheetName): boolean =>
+  hasInside(entry) && entry.sheets?.includes(sheet) === true;
 
 /** Loads the sheets of a protocol that has some, with their texts. */
 export async function loadInside(protocol: string, language: LanguageTag): Promise<Inside> {

@@ -101,7 +101,7 @@ function Part({ block, rows }: { readonly block: Block; readonly rows: readonly 
   );
 }
 
-function Watch({ block: { run }, text }: { readonly block: Block; readonly text?: string }): JSX.Element | null {
+function Watch({ block: { run, view }, text }: { readonly block: Block; readonly text?: string }): JSX.Element | null {
   const t = useWords();
   const { main, loadedRegistry } = useCourse();
   const title = text ?? t('study.background.run');
@@ -109,7 +109,13 @@ function Watch({ block: { run }, text }: { readonly block: Block; readonly text?
     run && (
       <Button
         onClick={() =>
-          watch({ ...loadedRegistry(), main }, run.trace, Math.max(run.since, run.trace.setup.processes.length), title)
+          watch(
+            { ...loadedRegistry(), main },
+            run.trace,
+            Math.max(run.since, run.trace.setup.processes.length),
+            title,
+            view,
+          )
         }
       >
         {text ?? t('study.background.watch')}

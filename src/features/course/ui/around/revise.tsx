@@ -164,7 +164,8 @@ function Further({ question, title }: { readonly question: Question; readonly ti
     const posed = poseTask(todaysTask(library.questions, id, 1), library, '');
     const history = posed.ok ? historyIn(posed.value.prompts[0]) : null;
     if (history !== null) followTo(main, { screen: 'history', text: history });
-    else if (posed.ok) watch({ ...library, main }, posed.value.whole, posed.value.prompts[0].past.steps.length, title);
+    else if (posed.ok)
+      watch({ ...library, main }, posed.value.whole, posed.value.prompts[0].past.steps.length, title, posed.value.view);
   };
   const ask = (): void => practise({ question: id });
   return (

@@ -12,6 +12,7 @@ import type { Picture } from '../../../../engine/lessons/staging';
 import { phrasesOfStop } from '../../../../engine/lessons/stop-text';
 import { madeRunOf } from '../../../../engine/runs/made-run';
 import { lastStep } from '../../../../engine/runs/timeline';
+import { sheetNameIn } from '../../../../engine/story/named-view';
 import { factsOfView } from '../../../../engine/story/view-facts';
 import type { Shown } from '../../../../state/page/study-player';
 import { usePage } from '../../../../state/page/use-page';
@@ -74,13 +75,13 @@ export function PrintButtons({ lesson }: { readonly lesson: PerformedLesson }): 
 type StopViews = readonly (PrintedView | undefined)[];
 
 function loadViews(stop: PerformedStop, manner: Pick<Shown, 'language' | 'clock'>): Promise<StopViews> {
-  const load = (isTurned: boolean): Promise<PrintedView> | undefined => {
+  const load = async (isTurned: boolean): Promise<PrintedView | undefined> => {
     const stretch = stretchOf(stop, isTurned);
-    const view = viewIn(stretch.entry, pictureFor(stretch.entry, stop.picture));
+    const view = viewIn(stretch.entry, pictureFor(stretch.entry, stop.picture, isAsking(stop, isTurned)));
     const onScreen = () => stretchPlayer(stretch, isAsking(stop, isTurned), manner).getState();
-    return view === null
-      ? undefined
-      : views[view].loadPrinted({ entry: stretch.entry, language: manner.language, onScreen });
+    if (view === null) return undefined;
+    const View = await views[view].loadPrinted({ entry: stretch.entry, language: manner.language, onScreen });
+    return (props) => <View {...props} sheet={sheetNameIn(stop.picture)} />;
   };
   return Promise.all([false, true].map(load));
 }
@@ -206,7 +207,7 @@ function StillPicture({
     () => toldRun({ ...madeRunOf(trace, entry, ''), scriptEnd: lastStep(trace), language, isWorkbench: false }),
     [trace, entry, language],
   );
-  const { showsSteps, printsWithoutStage, printsAllSteps } = factsOfView(picture);
+  const { showsSteps, printsWithoutStage, printsAllSteps } = factsOfView(pictureFor(entry, picture, isSealed));
   const stageAt = (now: Instant): JSX.Element =>
     View && printsWithoutStage ? (
       <RulesOffLine portrait={entry.portrait} setup={past.setup} />

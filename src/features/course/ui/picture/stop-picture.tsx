@@ -6,6 +6,7 @@ import type { PerformedStop } from '../../../../engine/lessons/perform-lesson';
 import { isAsking, stretchOf } from '../../../../engine/lessons/position';
 import type { Picture } from '../../../../engine/lessons/staging';
 import { worldAtPlayhead } from '../../../../engine/runs/selectors';
+import { sheetNameIn } from '../../../../engine/story/named-view';
 import { factsOfView } from '../../../../engine/story/view-facts';
 import { useDialogId, usePage } from '../../../../state/page/use-page';
 import { currentScene } from '../../../../state/player/story/told-run';
@@ -74,7 +75,7 @@ function RunPicture({
   const PictureInStop = view && views[view].PictureInStop;
   const cardCount = stretch.trace.setup.processes.length;
   const layout = useLayoutOf(stopStage(kind, { picture, hasViewBelow: view !== null, cardCount }, room));
-  const hidesStage = isFull ? view !== null : viewOf(picture) !== null && isCrowded(stop, kind);
+  const hidesStage = isFull ? view !== null : viewOf(picture) !== null && isCrowded(stop, picture, kind);
   const text = textOf(
     stop,
     usePage((page) => page.language),
@@ -116,7 +117,12 @@ function RunPicture({
               {PictureInStop ? (
                 <PictureInStop key={stop.id} marked={pointed} quotes={quotesIn(text, !isSealed)} />
               ) : (
-                <StopView name={view} isFull={hidesStage} stretch={isOwnRun ? undefined : stretch} />
+                <StopView
+                  name={view}
+                  sheet={sheetNameIn(picture)}
+                  isFull={hidesStage}
+                  stretch={isOwnRun ? undefined : stretch}
+                />
               )}
             </IsAsking>
           </div>
@@ -134,13 +140,13 @@ function pictureOf(stop: PerformedStop, isTurned: boolean, kind: Kind): Picture 
   // On a projector, the options stand in the place of the time line.
   return factsOfView(stop.picture).isTimeLine && kind === 'projector' && stop.kind === 'predict'
     ? 'disks'
-    : pictureFor(stretch.entry, stop.picture);
+    : pictureFor(stretch.entry, stop.picture, isAsking(stop, isTurned));
 }
 
 /** Whether a view, or the options of a question, need the room of the stage. */
-function isCrowded(stop: PerformedStop, kind: Kind): boolean {
+function isCrowded(stop: PerformedStop, picture: Picture, kind: Kind): boolean {
   if (kind === 'projector' && stop.kind === 'predict') return true;
-  const { height } = factsOfView(stop.picture);
+  const { height } = factsOfView(picture);
   if (height === 'low') return false;
   // The other views are taller. But a stop that asks for an act needs its cards.
   return stop.kind !== 'try' && (kind === 'phone' || height === 'tall');

@@ -2,23 +2,29 @@ import type { ProtocolEntry } from '../../../../engine/kernel/entry';
 import { phrasesIn } from '../../../../engine/lessons/blocks';
 import type { Picture } from '../../../../engine/lessons/staging';
 import type { StopText } from '../../../../engine/lessons/stop-text';
-import { factsOfView, isViewName, type ViewName, viewFacts } from '../../../../engine/story/view-facts';
+import { sheetNameIn, viewNameIn } from '../../../../engine/story/named-view';
+import { factsOfView, type ViewName } from '../../../../engine/story/view-facts';
 import { offeredViews } from '../../../../ui/band/views';
+import { offersSheet } from '../../../../ui/views/inside/load-inside';
 
 /** The view that takes the place of the disks. The time line does not: it stands below them. */
 export const viewOf = (picture: Picture): ViewName | null =>
-  isViewName(picture) && !viewFacts[picture].isTimeLine ? picture : null;
+  factsOfView(picture).isTimeLine ? null : viewNameIn(picture);
 
 /** A picture that names no view includes the main view of its protocol. */
 export const viewIn = ({ mainView }: ProtocolEntry, picture: Picture): ViewName | null =>
-  isViewName(picture) ? picture : (mainView ?? null);
+  viewNameIn(picture) ?? mainView ?? null;
 
 /** The view below the stage. The time line is a part of the stage. */
 export const viewBelow = (entry: ProtocolEntry, picture: Picture): ViewName | null =>
   factsOfView(picture).isTimeLine ? null : viewIn(entry, picture);
 
 /** A picture stays from stop to stop, also into the run of a protocol that lacks its view. That run shows its disks. */
-export function pictureFor(entry: ProtocolEntry, picture: Picture): Picture {
+export function pictureFor(entry: ProtocolEntry, picture: Picture, isSealed = false): Picture {
+  const sheet = sheetNameIn(picture);
+  if (sheet !== null && !offersSheet(entry, sheet)) return 'disks';
+  // The heading of a sheet states the rule that a prediction asks for.
+  if (sheet !== null && isSealed) return pictureFor(entry, entry.mainView ? 'disks' : 'logs');
   const view = viewOf(picture);
   return view === null || offeredViews(entry).includes(view) ? picture : 'disks';
 }
