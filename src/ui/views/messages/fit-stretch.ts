@@ -1,6 +1,7 @@
 import type { Exchange } from '../../../engine/messages/exchange-types';
+import { firstStepOf } from '../../../engine/messages/first-step';
 import type { LayoutOptions } from '../../../engine/messages/layout';
-import { isOpening, type Row, type RowRange, wrap } from '../../../engine/messages/rows';
+import { type Row, type RowRange, wrap } from '../../../engine/messages/rows';
 import { sizes } from '../../../engine/messages/scene-types';
 import type { Room } from '../../layout/use-room';
 import { namesWidth } from './message-row';
@@ -21,14 +22,6 @@ const roomyPitch = 30;
 export const rowPadding = 4;
 
 export const roomAbove = ({ sheet }: Row): number => (sheet.breaks.length > 0 ? headHeight : rowPadding);
-
-/** Where the picture of a range begins. An empty range shows what has led to it, and none begins amid the arrivals of a broadcast. */
-export function firstStepOf({ steps }: Exchange, from: number, to: number): number {
-  if (from > to) return Math.max(0, steps.slice(0, from).findLastIndex(isOpening));
-  const send = steps[from - 1]?.arrivals[0]?.send;
-  const goesOn = send?.folded === null && steps[from]?.arrivals[0]?.send === send;
-  return goesOn ? send.step : from;
-}
 
 /** A range in the fewest rows that are legible, and then in the largest text. Null if it has too many rows. */
 export function fitStretch(
