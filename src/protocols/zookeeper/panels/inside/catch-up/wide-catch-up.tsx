@@ -33,14 +33,13 @@ export function WideCatchUp({ data, width, height }: Canvas & { readonly data: C
   const axisRight = width - modeWidth - 50 - Math.min(380, Math.max(230, ...texts));
   const place = ({ slots }: Axis, stretch = 1): readonly PlacedZone[] =>
     placeZones(slots, stretch, (zone) => zoneText(t, data, zone));
-  const endOf = (axis: Axis): number => Math.max(...place(axis).map((zone) => zone.x + zone.width));
   const room = height - rowsTop - 26;
-  const axis = axisOf(data, (each) => each.rows.length * leastRowHeight <= room && endOf(each) <= axisRight);
-  const placed = place(axis, Math.min(1.6, (axisRight - axisLeft) / (endOf(axis) - axisLeft)));
+  const axis = axisOf(data, (each) => each.rows.length * leastRowHeight <= room && endOf(place(each)) <= axisRight);
+  const placed = place(axis, Math.min(1.6, (axisRight - axisLeft) / (endOf(place(axis)) - axisLeft)));
   const slots = placed.flatMap((zone) => zone.slots);
   const rowHeight = Math.min(40, room / Math.max(1, axis.rows.length));
   const bottom = rowsTop + rowHeight * axis.rows.length + 4;
-  const modeX = endOf(axis) + 14;
+  const modeX = endOf(placed) + 14;
   return (
     <>
       <LeaderChip data={data} x={0} y={58} width={axisLeft - 14} height={28} />
@@ -83,6 +82,8 @@ export function WideCatchUp({ data, width, height }: Canvas & { readonly data: C
     </>
   );
 }
+
+const endOf = (spans: readonly Span[]): number => Math.max(...spans.map(({ x, width }) => x + width));
 
 const slotWidth = ({ isFolded, count, zxid }: Slot): number =>
   isFolded ? chipWidth(`+${count}`, 13) - 8 : Math.max(42, chipWidth(shortZxid(zxid), 16));
