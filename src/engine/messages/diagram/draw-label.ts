@@ -1,0 +1,56 @@
+import { stepIndex } from '../../kernel/ids';
+import { cutTo, textWidth } from '../../text/text-width';
+import type { Arrow } from './arrows';
+import { type Canvas, drawBlank, paintOf, wordsOf } from './canvas';
+import { keptInside } from './mark-boxes';
+import { farthestFrom } from './place-send';
+import { blankSize } from './row-size';
+import type { ArrowRow, LateRow, Track } from './rows';
+import { type Rectangle, sizes } from './shapes';
+import { refusalSign } from './signs';
+
+const [laneGap, refusalWidth] = [14, 13];
+
+/** Handwriting is wider than print. Blanks have only a few widths, so they say little about their answers. */
+const blankWidthFor = (text: string): number =>
+  blankSize.width * Math.ceil((blankSize.number + 1.2 * textWidth(text, sizes.fontSize, true)) / blankSize.width);
+
+/** The label above the arrows of a row, or its blank. */
+export function drawLabel(canvas: Canvas, row: ArrowRow | LateRow, arrows: readonly Arrow[]): void {
+  const { draft, y, shapes } = canvas;
+  const { label, send } = row;
+  const [beside, towards] = labelLanes(canvas, row);
+  const place = (width: number, height: number): Rectangle => {
+    const x = keptInside(draft, towards.x > beside.x ? beside.x + laneGap : beside.x - laneGap - width, width);
+    const box = { x, y: y - 5 - height, width, height };
+    const step = stepIndex(Math.min(...arrows.map(({ flight }) => flight.send.step)));
+    canvas.targets.push({ ...box, kind: 'label', step, text: wordsOf(canvas, label), blankKey: label.fullText });
+    return box;
+  };
+  if (canvas.blanks?.has(label.fullText)) {
+    drawBlank(canvas, place(Math.min(draft.width - 2, blankWidthFor(label.text)), blankSize.height), label);
+    return;
+  }
+  const [isBold, indent] = [row.type === 'arrows', send.label.isRefusal ? refusalWidth : 0];
+  const size = isBold ? sizes.fontSize : sizes.smallFontSize;
+  const text = cutTo(label.text, draft.width - indent - 6, size, isBold);
+  const box = place(Math.ceil(textWidth(text, size, isBold)) + indent + 2, size + 1);
+  shapes.push(
+    { type: 'box', ...box, fill: 'background' },
+    { type: 'text', x: box.x + indent + 1, y: y - 7, text, size, fill: paintOf(canvas, row), anchor: 'start', isBold },
+  );
+  if (indent === 0) return;
+  shapes.push(refusalSign({ x: box.x + 6, y: y - 11.5 }));
+  canvas.signs.add('refusal');
+}
+
+/** The label of several answers stands beside their receiver. Once its row is fixed, it stays where it is. */
+function labelLanes({ draft, step }: Canvas, row: ArrowRow | LateRow): readonly [Track, Track] {
+  if (row.type === 'late') return row.labelLanes;
+  const last = draft.isStill ? step : Math.min(step, row.fixedAt);
+  const flights = [...row.flights, ...row.former].filter(({ since, until }) => since <= last && last < until);
+  const receiver = flights[1]?.to;
+  if (receiver === undefined || flights.some(({ to }) => to !== receiver)) return row.labelLanes;
+  const senders = flights.map(({ from }) => from).sort((a, b) => a.index - b.index);
+  return [receiver, farthestFrom(receiver, senders)];
+}
