@@ -9,7 +9,6 @@ import type { FigureDrawings, FigureRequest, PrintedView, PrintRequest } from '.
 import { hasAlgorithm } from '../views/algorithm/algorithms';
 import { hasLogs } from '../views/logs/has-logs';
 import { logsHeight } from '../views/logs/logs-height';
-import { messagesHeight } from '../views/messages/messages-height';
 import { StatesView } from '../views/states/states-view';
 import { TimeView } from '../views/time/time-view';
 
@@ -67,7 +66,7 @@ export const views: Readonly<Record<ViewName, View>> = {
   messages: {
     Picture: late(async () => (await import('../views/messages/messages-view')).MessagesView),
     isOffered: isSimulated,
-    leastHeight: messagesHeight,
+    leastHeight: () => ({ lines: 12 }),
     loadPrinted: async (request) => (await import('../views/messages/printed-messages')).loadPrinted(request),
     loadFigure: async (request) => (await import('../views/messages/message-figure')).loadFigure(request),
   },

@@ -5,7 +5,6 @@ import type { ProcessId } from '../../../engine/kernel/ids';
 import { nameIn } from '../../../engine/kernel/world';
 import { boxText } from '../../../engine/messages/box-text';
 import type { Exchange, Send } from '../../../engine/messages/exchange-types';
-import type { MessageScene } from '../../../engine/messages/scene-types';
 import { fieldsOfMessage } from '../../../engine/story/message-fields';
 import { usePlayer } from '../../../state/player/use-player';
 import { Button } from '../../controls';
@@ -67,41 +66,17 @@ interface PickedMessage {
   readonly fate: string;
 }
 
-function messageOf({ steps }: Exchange, { step, arrow, label }: Picked, t: Translate): PickedMessage | undefined {
+function messageOf({ steps }: Exchange, { step, kind, text, arrow }: Picked, t: Translate): PickedMessage | undefined {
   const { arrivals = [], sends = [] } = steps[step] ?? {};
-  const arrival = arrivals.find(
-    ({ message }) => arrow === undefined || (message.content === arrow.content && message.to === arrow.to),
-  );
-  if (arrival !== undefined && label === undefined)
+  const arrival = kind === 'label' ? undefined : (arrow ?? arrivals[0]);
+  if (arrival !== undefined)
     return {
       send: arrival.send,
       content: arrival.message.content,
       to: [arrival.message.to],
       fate: arrival.fate === 'needless' ? 'ignored' : arrival.fate,
     };
-  const send = sends.find((each) => boxText(each.label, t).fullText === (label ?? arrow?.text)) ?? sends[0];
-  const messages = send?.messages.filter(({ to }) => arrow === undefined || to === arrow.to) ?? [];
+  const send = sends.find((each) => boxText(each.label, t).fullText === text) ?? sends[0];
+  const messages = send?.messages ?? [];
   return send && messages[0] && { send, content: messages[0].content, to: messages.map(({ to }) => to), fate: 'sent' };
-}
-
-/** What is in sight, in the order of the steps, for a screen reader. */
-export function SceneText({ scene: { lanes, boxes, arrows, breaks } }: { readonly scene: MessageScene }): JSX.Element {
-  const t = useWords();
-  const nameOf = (id: ProcessId): string => lanes.find(({ process }) => process === id)?.name ?? '';
-  const lines = [
-    ...breaks.map(({ step, text }) => ({ key: `wait ${step}`, step, text })),
-    ...arrows.map(({ key, from, to, fate, ended, text }) => ({
-      key: `arrow ${key}`,
-      step: ended ?? Number.MAX_SAFE_INTEGER,
-      text: `${t('messages.route', { from: nameOf(from), to: nameOf(to), fate })}: ${text}`,
-    })),
-    ...boxes.map(({ key, step, process, fullText }) => ({ key, step, text: `${nameOf(process)}: ${fullText}` })),
-  ].sort((a, b) => a.step - b.step);
-  return (
-    <ol className="visually-hidden" aria-label={t('story.view.messages')}>
-      {lines.map(({ key, text }) => (
-        <li key={key}>{text}</li>
-      ))}
-    </ol>
-  );
 }

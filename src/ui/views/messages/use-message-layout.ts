@@ -1,10 +1,14 @@
-import { use, useEffect, useLayoutEffect, useMemo, useReducer } from 'react';
+import { use, useCallback, useEffect, useLayoutEffect, useMemo, useReducer } from 'react';
 import { createTranslator } from '../../../engine/i18n/translator';
 import type { ProtocolEntry } from '../../../engine/kernel/entry';
 import { oncePer } from '../../../engine/kernel/once-per';
 import { exchangeOf } from '../../../engine/messages/exchange';
 import type { Exchange } from '../../../engine/messages/exchange-types';
-import { type Layout, layOut, nextArrowStep } from '../../../engine/messages/layout';
+import { diagramAt, lastDrawnStep, type Layout, layOut, nextArrowStep } from '../../../engine/messages/diagram/live-layout';
+import { type Diagram, spanOfSteps } from '../../../engine/messages/diagram/diagram';
+import type { Columns } from '../../../engine/messages/diagram/lanes';
+import type { LayoutOptions } from '../../../engine/messages/diagram/rows';
+import type { StepIndex } from '../../../engine/kernel/ids';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { instantOf } from '../../../engine/runs/timeline';
 import { offerViewStops } from '../../../state/page/talk/view-stops';
@@ -12,49 +16,76 @@ import { usePage } from '../../../state/page/use-page';
 import { atViewPosition } from '../../../state/player/position';
 import { usePlayer, usePlayerStore, useThrottledPlayer } from '../../../state/player/use-player';
 import { lateData } from '../../late/late';
-import { shownLanes, useLaneChoice } from './lane-choice';
+import type { Span } from './follow';
 
 export interface LaidOut {
   readonly exchange: Exchange;
   readonly layout: Layout;
-  readonly laneCount: number;
+  /** The same object for as long as they are equal. */
+  readonly options: LayoutOptions;
 }
 
 const annotatorOf = oncePer((entry: ProtocolEntry) => lateData(async () => entry.annotator?.()));
 
-const [stepsInSlice, mostMsInRender] = [1000, 30];
-
-/** The diagram of the watched run. A long run is read in slices, so that the page answers. Null until they reach the playhead. */
-export function useMessageLayout(): LaidOut | null {
-  const language = usePage((page) => page.language);
-  // The layout is cached by its translator. That of the page changes whenever another part loads its texts, but ours have all loaded.
-  const t = useMemo(() => createTranslator(language), [language]);
+/** The messages of the watched run, as far as they are read. */
+export function useExchange(): Exchange {
   const entry = usePlayer((state) => state.entry);
   const annotator = use(annotatorOf(entry)(entry.protocol.id));
   const trace = useThrottledPlayer(currentTrace);
-  const choice = useLaneChoice(trace.setup);
+  const read = useCallback((length: number) => exchangeOf(trace, entry.portrait, annotator, length), [trace, entry, annotator]);
+  return useSlices(read, trace.steps.length);
+}
+
+/** Their layout, as far as it has come. */
+export function useMessageLayout(exchange: Exchange, columns: Columns, showsAll: boolean): LaidOut {
+  const language = usePage((page) => page.language);
+  // The layout is cached by its translator. That of the page changes whenever another part loads its texts, but ours have all loaded.
+  const t = useMemo(() => createTranslator(language), [language]);
+  const key = JSON.stringify(columns);
+  const options = useMemo((): LayoutOptions => ({ ...JSON.parse(key), showsAll, t }), [key, showsAll, t]);
+  const read = useCallback((length: number) => layOut({ ...exchange, length }, options), [exchange, options]);
+  return { exchange, options, layout: useSlices(read, exchange.length) };
+}
+
+const [stepsInSlice, mostMsInRender] = [1000, 20];
+
+/** Reads more of a long run in each render, so that the page answers. `read` must be quick for the steps that it knows. */
+function useSlices<T extends { readonly length: number }>(read: (length: number) => T, total: number): T {
   const readOn = useMemo(() => {
-    const options = { lanes: shownLanes(trace.setup, choice), showsAll: choice.showsAll, t };
-    let length = 0;
-    return (): LaidOut => {
+    let known = read(Math.min(total, stepsInSlice));
+    return (): T => {
       const deadline = performance.now() + mostMsInRender;
-      for (;;) {
-        length = Math.min(trace.steps.length, length + stepsInSlice);
-        const exchange = exchangeOf(trace, entry.portrait, annotator, length);
-        const layout = layOut(exchange, options);
-        if (length === trace.steps.length || performance.now() > deadline)
-          return { exchange, layout, laneCount: options.lanes.length };
-      }
+      while (known.length < total && performance.now() < deadline) known = read(Math.min(total, known.length + stepsInSlice));
+      return known;
     };
-  }, [trace, entry, annotator, choice, t]);
+  }, [read, total]);
   const [, renderAgain] = useReducer((count: number) => count + 1, 0);
-  const laidOut = readOn();
+  const result = readOn();
   useEffect(() => {
-    if (laidOut.exchange.length >= trace.steps.length) return;
+    if (result.length >= total) return;
     const timer = setTimeout(renderAgain);
     return () => clearTimeout(timer);
   });
-  return useThrottledPlayer(({ step }) => step < laidOut.exchange.length) ? laidOut : null;
+  return result;
+}
+
+interface DiagramAtPlayhead {
+  readonly step: StepIndex;
+  readonly diagram: Diagram;
+  /** The last step that has drawn something, and its rows. */
+  readonly lit: ReadonlySet<number>;
+  readonly current: Span | null;
+}
+
+/** A step that draws nothing leaves all but `step` as it is. */
+export function useDiagram(layout: Layout): DiagramAtPlayhead {
+  const step = useThrottledPlayer((state) => state.step);
+  const drawn = lastDrawnStep(layout, step);
+  const picture = useMemo(() => {
+    const diagram = diagramAt(layout, drawn);
+    return { diagram, lit: new Set([drawn]), current: spanOfSteps(diagram, drawn, drawn) };
+  }, [layout, drawn]);
+  return { step, ...picture };
 }
 
 /** While there is a layout, a clicker goes from arrow to arrow. */
