@@ -9,22 +9,19 @@ test('a lecturer reads, scrolls, explains and presents the messages of an electi
   const view = page.getByTestId('messages');
   const diagram = page.getByTestId('message-diagram');
   const details = page.getByTestId('message-details');
+  const crash = diagram.locator('[data-row=marks]', { hasText: 'crash' });
+  const picture = diagram.locator('.messages-picture svg');
   const step = async (): Promise<number> => Number(await diagram.getAttribute('data-step'));
   await expect(diagram).toContainText('vote S4, zxid 1.1');
-  await expect.soft(view.getByRole('list')).toContainText('S4 to S3: vote S4, zxid 1.1');
+  await expect.soft(view.getByRole('list')).toContainText('vote S4, zxid 1.1: S4 to ');
 
   await test.step('it draws only what is in sight', async () => {
     await diagram.hover();
     await page.mouse.wheel(0, -100_000);
     await expect.soft(diagram).not.toContainText('vote S4, zxid 1.1');
-    await page.mouse.wheel(100_000, 0);
+    await expect.soft(view.getByRole('button', { name: 'Hide S1' })).toBeInViewport();
+    await page.mouse.wheel(0, 100_000);
     await expect(diagram).toContainText('vote S4, zxid 1.1');
-    const picture = diagram.locator('svg');
-    const followed = String(await picture.getAttribute('viewBox'));
-    await diagram.dragTo(diagram, { sourcePosition: { x: 100, y: 50 }, targetPosition: { x: 300, y: 50 } });
-    await expect.soft(picture).not.toHaveAttribute('viewBox', followed);
-    await diagram.press('ArrowRight');
-    await expect(picture).toHaveAttribute('viewBox', followed);
   });
 
   await test.step('a message shows its fields and its causes', async () => {
@@ -33,7 +30,7 @@ test('a lecturer reads, scrolls, explains and presents the messages of an electi
     await expect(details).toContainText('S4 to S1, S2, S3');
     await expect(details.getByRole('definition').first()).toBeVisible();
     expect(await step()).toBeLessThan(before);
-    await expect.soft(diagram.locator('[data-box=fault]')).toHaveAttribute('data-lit', 'true');
+    await expect.soft(crash.locator('[fill*=focus], [stroke*=focus]')).not.toHaveCount(0);
     expect(await violationsIn(page, { part: '.messages' })).toEqual([]);
     await page.keyboard.press('Escape');
     await expect(details).toBeHidden();
@@ -41,12 +38,12 @@ test('a lecturer reads, scrolls, explains and presents the messages of an electi
 
   await test.step('lanes and folded messages come and go', async () => {
     await view.getByRole('button', { name: 'Hide S5' }).click();
-    await expect.soft(diagram.locator('[data-box=fault]')).toHaveCount(0);
+    await expect.soft(crash).toHaveCount(0);
     await view.getByRole('button', { name: 'Show S5' }).click();
-    await expect(diagram.locator('[data-box=fault]')).toHaveCount(1);
-    const folded = String(await diagram.locator('svg').getAttribute('viewBox'));
+    await expect(crash).toHaveCount(1);
+    const folded = String(await picture.getAttribute('viewBox'));
     await page.getByTestId('all-messages').check();
-    await expect.soft(diagram.locator('svg')).not.toHaveAttribute('viewBox', folded);
+    await expect.soft(picture).not.toHaveAttribute('viewBox', folded);
     await page.getByTestId('all-messages').uncheck();
   });
 
@@ -83,8 +80,38 @@ test('a stop shows its messages from the first to the last, read and presented',
       await expect(page.getByTestId('slide').getByTestId('message-rows')).toBeVisible();
       await page.keyboard.press('End');
     }
-    const boxes = page.getByTestId(place).getByTestId('message-rows').locator('[data-box]');
-    await expect(boxes.first()).toHaveText('logs commit');
+    const boxes = page.getByTestId(place).getByTestId('message-rows').locator('[data-row]');
+    await expect(boxes.first()).toContainText('logs commit');
     for (const box of [boxes.first(), boxes.last()]) await expect(box).toBeInViewport({ ratio: 0.99 });
   }
+});
+
+test('each column stands under its card, also after a cut', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('/#scenario=lock-in-line&step=200&view=messages');
+  const nameOf = (name: string) => page.getByRole('button', { name: `Hide ${name}`, exact: true });
+  const cardOf = (name: string) => page.locator(`.card[data-process=${name}]`);
+  const distance = async (lane: string, card = lane) => {
+    const [a, b] = [await nameOf(lane).boundingBox(), await cardOf(card).boundingBox()];
+    return Math.abs(a.x + a.width / 2 - b.x - b.width / 2);
+  };
+  await expect.poll(() => distance('ZK', 'S2')).toBeLessThan(5);
+  await page.getByLabel('Each server').check();
+  for (const name of ['S1', 'S3', 'E']) await expect.poll(() => distance(name)).toBeLessThan(5);
+  await page.getByLabel('Each server').uncheck();
+  await page.keyboard.press('x');
+  await expect(page.getByLabel('Each server')).toBeHidden();
+  for (const name of ['S1', 'S3', 'E']) await expect.poll(() => distance(name)).toBeLessThan(5);
+});
+
+test.describe('in Chinese', () => {
+  test.use({ locale: 'zh-CN', viewport: { width: 390, height: 844 } });
+
+  test('a phone shows a whole stop', async ({ page }) => {
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await page.goto('/#lesson=two-proposers&stop=new-prepare');
+    const rows = page.getByTestId('message-rows').locator('[data-row]');
+    await expect(rows.last()).toContainText('承诺');
+    for (const row of [rows.first(), rows.last()]) await expect(row).toBeInViewport({ ratio: 0.9 });
+  });
 });

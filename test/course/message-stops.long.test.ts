@@ -2,11 +2,15 @@ import { expect, it } from 'vitest';
 import { shippedLessons } from '../../src/cli/lesson-files';
 import { createTranslator } from '../../src/engine/i18n/translator';
 import { stretchOf } from '../../src/engine/lessons/position';
+import { chooseLanes } from '../../src/engine/messages/choose-lanes';
+import { draw } from '../../src/engine/messages/diagram/draw';
+import { diagramAt, layOut } from '../../src/engine/messages/diagram/live-layout';
+import { sizes } from '../../src/engine/messages/diagram/shapes';
 import { exchangeOf } from '../../src/engine/messages/exchange';
-import { sceneOfRow } from '../../src/engine/messages/rows';
 import { stepAt } from '../../src/engine/runs/timeline';
-import { fitStretch, roomAbove, rowPadding } from '../../src/ui/views/messages/fit-stretch';
-import { namesWidth } from '../../src/ui/views/messages/message-row';
+import { choicesHeight } from '../../src/ui/views/messages/choices';
+import { columnsIn } from '../../src/ui/views/messages/columns';
+import { rowsOfStretch, zoomToFit } from '../../src/ui/views/messages/stop-window';
 import { performedOnce } from './performed-once';
 
 const stops = new Map(
@@ -18,39 +22,49 @@ const stops = new Map(
 
 /** The view on a projector of 1280 × 720, in a reader of 1366 × 650, and on a phone of 390 × 844. */
 const rooms = {
-  slide: { width: 1170, height: 477, textSize: 24 },
-  question: { width: 750, height: 477, textSize: 24 },
-  reader: { width: 585, height: 375, textSize: 13 },
-  phone: { width: 338, height: 300, textSize: 13 },
+  slide: { width: 1170, height: 477, zoom: 2 },
+  question: { width: 750, height: 477, zoom: 2 },
+  reader: { width: 585, height: 375, zoom: 1 },
+  phone: { width: 338, height: 300, zoom: 1 },
 };
 
-async function pictureOf(id, room, isTurned = false, language = 'en') {
-  const { trace, entry, from, to } = stretchOf(stops.get(id), isTurned);
+async function pictureOf(id, room, stretch = stretchOf(stops.get(id), true), language = 'en') {
+  const { trace, entry } = stretch;
+  const to = stepAt(trace, stretch.to);
   const exchange = exchangeOf(trace, entry.portrait, await entry.annotator());
-  const options = {
-    lanes: trace.setup.processes.map((each) => each.id),
-    showsAll: false,
-    t: createTranslator(language),
-  };
-  const range = { from: stepAt(trace, from) + 1, to: stepAt(trace, to) };
-  const { rows, lanes, zoom } = fitStretch(exchange, options, range, room);
-  const scenes = rows.map((row) => sceneOfRow(row, { playhead: range.to }));
+  const columns = columnsIn(room.width / room.zoom, chooseLanes(exchange, to), null);
+  const layout = layOut(exchange, { ...columns, showsAll: false, t: createTranslator(language) });
+  const span = rowsOfStretch(exchange, layout, stretch);
+  const above = choicesHeight * room.zoom;
+  const zoom = zoomToFit(span, room.height - above, room.zoom);
   return {
-    scenes,
-    width: Math.floor(zoom * Math.max(...scenes.map((scene) => namesWidth(scene.lanes) + scene.right))),
-    height: 1.4 * room.textSize + zoom * rows.reduce((sum, row) => sum + roomAbove(row) + rowPadding, lanes.height),
+    rows: draw(diagramAt(layout, to), { ...span, families: entry.portrait.families }).rows,
+    zoom,
+    width: zoom * columns.width,
+    height: above + zoom * (sizes.namesHeight + span.bottom - span.top),
   };
 }
 
-it.each([...stops])('the messages of %s fit on a slide and in the reader', async (id, { kind }) => {
-  for (const room of [kind === 'predict' ? rooms.question : rooms.slide, rooms.reader])
+it.each([...stops])('the messages of %s are whole on a slide, in the reader and on a phone', async (id, stop) => {
+  for (const room of [stop.kind === 'predict' ? rooms.question : rooms.slide, rooms.reader, rooms.phone])
     for (const language of ['en', 'zh-CN'])
       for (const isTurned of [false, true]) {
-        const { scenes, width, height } = await pictureOf(id, room, isTurned, language);
-        expect(scenes[0].boxes).not.toEqual([]);
+        const { rows, zoom, width, height } = await pictureOf(id, room, stretchOf(stop, isTurned), language);
+        const texts = rows.flatMap(({ shapes }) => shapes).filter(({ type }) => type === 'text');
+        expect(rows.map(({ type }) => type)).toContain('arrows');
+        expect(texts.filter(({ text, size }) => text.endsWith('…') || size * zoom < 12)).toEqual([]);
         expect(width).toBeLessThanOrEqual(room.width);
         expect(height).toBeLessThanOrEqual(room.height);
       }
+});
+
+it.each([...stops].filter(([, { kind }]) => kind === 'predict'))('%s shows nothing of its answer', async (id, stop) => {
+  const question = stretchOf(stop, false);
+  const shown = async (stretch) =>
+    (await pictureOf(id, rooms.phone, stretch)).rows.map(({ shapes, text }) => ({ shapes, text }));
+  const before = await shown(question);
+  expect(await shown(stop.second)).not.toEqual(before);
+  expect(await shown({ ...question, trace: stop.second.trace })).toEqual(before);
 });
 
 it.each([
@@ -63,13 +77,7 @@ it.each([
   ['path-of-a-write/acks', 'PROPOSAL', 4],
   ['path-of-a-write/observer', 'INFORM', 1],
 ])('%s shows how %s arrives %i times', async (id, label, count) => {
-  const arrows = (await pictureOf(id, rooms.slide, true)).scenes.flatMap((scene) => scene.arrows);
-  expect(arrows.filter(({ text, ended }) => text.startsWith(label) && ended !== null)).toHaveLength(count);
-});
-
-it('only rows that lack room leave out their idle lanes', async () => {
-  const lanesIn = async (room) =>
-    (await pictureOf('the-leader-dies/diff-messages', room)).scenes[0].lanes.map(({ name }) => name);
-  expect(await lanesIn(rooms.reader)).toEqual(['S1', 'S2', 'S3']);
-  expect(await lanesIn(rooms.phone)).toEqual(['S1', 'S2']);
+  const targets = (await pictureOf(id, rooms.phone)).rows.flatMap((row) => row.targets);
+  const arrived = targets.filter(({ text, arrow }) => text.startsWith(label) && arrow && arrow.fate !== 'flying');
+  expect(new Set(arrived.map(({ step }) => step)).size).toBe(count);
 });

@@ -17,6 +17,8 @@ export interface View {
   readonly Picture: ComponentType<ViewProps>;
   /** Replaces `Picture` in a stop of a lesson. It gets no box, and takes the height that it needs. */
   readonly PictureInStop?: ComponentType<QuotingProps>;
+  /** Explains its signs in the key of the stage. */
+  readonly Key?: ComponentType;
   /** The room for its printed form in an exported figure, if the usual room would fold too much. */
   readonly figureRoom?: Pick<Box, 'width' | 'height'>;
   isOffered(entry: ProtocolEntry): boolean;
@@ -65,6 +67,7 @@ export const views: Readonly<Record<ViewName, View>> = {
   },
   messages: {
     Picture: late(async () => (await import('../views/messages/messages-view')).MessagesView),
+    Key: late(async () => (await import('../views/messages/signs-key')).SignsKey),
     isOffered: isSimulated,
     leastHeight: () => ({ lines: 12 }),
     loadPrinted: async (request) => (await import('../views/messages/printed-messages')).loadPrinted(request),

@@ -37,6 +37,7 @@ export interface StoryTalkProps {
   readonly talliesIn?: ((state: PlayerState) => readonly Tally[]) | undefined;
   /** The open view, whose marks the key explains too. */
   readonly view?: ViewName | undefined;
+  readonly viewKey?: JSX.Element | undefined;
 }
 
 /** The three places for text: the claim, its reason, and one line below the cards. */
@@ -49,6 +50,7 @@ function SceneTalk({
   answer: Answer,
   talliesIn,
   view,
+  viewKey,
   scene,
 }: StoryTalkProps & { readonly scene: Scene }): JSX.Element {
   const t = useWords();
@@ -81,7 +83,10 @@ function SceneTalk({
         {help !== null && (
           <HelpBox help={help}>
             {help.type === 'key' ? (
-              <MarksKey tally={tally} terms={terms} view={view} />
+              <>
+                <MarksKey tally={tally} terms={terms} view={view} />
+                {viewKey}
+              </>
             ) : (
               <>
                 <strong>{help.word}</strong>

@@ -4,6 +4,7 @@ import { Band, type BandProps } from '../band/band';
 import { MainView } from '../band/main-view';
 import { useShownView } from '../band/shown-view';
 import { SmallBand, SmallBandTime } from '../band/small-band';
+import { views } from '../band/views';
 import { StoryTalk, type StoryTalkProps } from '../caption/story-talk';
 import { Frame, type FrameProps } from '../layout/frame';
 import { MeasuresContext } from '../layout/use-story';
@@ -36,10 +37,13 @@ export function RunFrame({
   const shownView = useShownView();
   // The Workbench has its band in another frame.
   const openView = view?.name ?? (controls === undefined ? shownView : undefined);
+  const Key = openView && views[openView].Key;
   const isTime = factsOfView(view?.name).isTimeLine;
   return (
     <Frame layout={layout} isInFlow={isInFlow}>
-      <MeasuresContext value={layout.around}>{talk && <StoryTalk {...talk} view={openView} />}</MeasuresContext>
+      <MeasuresContext value={layout.around}>
+        {talk && <StoryTalk {...talk} view={openView} viewKey={Key && <Key />} />}
+      </MeasuresContext>
       <MainView />
       <div className="story-near">
         {cards && <StoryStage {...stage} />}

@@ -23,10 +23,11 @@ export const choicesHeight = 19;
 const aroundLabel = 26;
 
 export const choicesWidth = ({ canShareLane, hiddenLanes }: Offer, t: Translate): number =>
-  [t('messages.all'), ...(canShareLane ? [t('messages.eachServer')] : []), ...hiddenLanes.map(({ name }) => name)].reduce(
-    (sum, label) => sum + textWidth(label, sizes.fontSize) + aroundLabel,
-    0,
-  );
+  [
+    t('messages.all'),
+    ...(canShareLane ? [t('messages.eachServer')] : []),
+    ...hiddenLanes.map(({ name }) => name),
+  ].reduce((sum, label) => sum + textWidth(label, sizes.fontSize) + aroundLabel, 0);
 
 /** The switches, and a button for each hidden lane. They stand among the names at `left`, or else in a line above them. */
 export function Choices({ canShareLane, hiddenLanes, left }: Offer & { readonly left: number | null }): JSX.Element {
@@ -36,13 +37,24 @@ export function Choices({ canShareLane, hiddenLanes, left }: Offer & { readonly 
   return (
     <div
       className="messages-choices"
-      style={left === null ? { height: ems(choicesHeight) } : { position: 'absolute', left: ems(left), height: ems(sizes.namesHeight) }}
+      style={
+        left === null
+          ? { height: ems(choicesHeight) }
+          : { position: 'absolute', left: ems(left), height: ems(sizes.namesHeight) }
+      }
     >
-      <Check checked={showsAll} data-testid="all-messages" onChange={() => changeLaneChoice(setup, { showsAll: !showsAll })}>
+      <Check
+        checked={showsAll}
+        data-testid="all-messages"
+        onChange={() => changeLaneChoice(setup, { showsAll: !showsAll })}
+      >
         {t('messages.all')}
       </Check>
       {canShareLane && (
-        <Check checked={showsEachServer} onChange={() => changeLaneChoice(setup, { showsEachServer: !showsEachServer })}>
+        <Check
+          checked={showsEachServer}
+          onChange={() => changeLaneChoice(setup, { showsEachServer: !showsEachServer })}
+        >
           {t('messages.eachServer')}
         </Check>
       )}

@@ -51,7 +51,9 @@ export function DiagramWindow(props: DiagramWindowProps): JSX.Element {
   const scroller = useRef<HTMLElement>(null);
   // While the run plays, each step has another lane, and following them would shake the picture.
   useInSight(scroller, isPlaying || currentX === undefined ? null : currentX * zoom);
-  const onScroll = useScrollTop(scroller, (edge.top - first) * scale, (pixels) => edge.scrollTo(first + pixels / scale));
+  const onScroll = useScrollTop(scroller, (edge.top - first) * scale, (pixels) =>
+    edge.scrollTo(first + pixels / scale),
+  );
   const targetOf = ({ clientX, clientY, currentTarget }: MouseEvent): Target | null => {
     const corner = currentTarget.getBoundingClientRect();
     return targetAt(drawing, (clientX - corner.left) / zoom, top + (clientY - corner.top) / zoom);

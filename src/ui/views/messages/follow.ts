@@ -1,9 +1,5 @@
+import type { Span } from '../../../engine/messages/diagram/diagram';
 import { sizes } from '../../../engine/messages/diagram/shapes';
-
-export interface Span {
-  readonly top: number;
-  readonly bottom: number;
-}
 
 export interface Sight {
   /** The rows that the window can show. */

@@ -80,7 +80,9 @@ export function LiveDiagram({ exchange, layout, options, width, height, zoom }: 
       <div
         className="messages-aside"
         aria-live="polite"
-        style={isWide ? { width: ems(details.width), height: ems(whole), [side]: 0 } : { maxHeight: ems(details.height) }}
+        style={
+          isWide ? { width: ems(details.width), height: ems(whole), [side]: 0 } : { maxHeight: ems(details.height) }
+        }
       >
         {picked && <MessageDetails exchange={exchange} picked={picked} close={() => pick(null)} />}
       </div>

@@ -32,7 +32,7 @@ export function MessageDetails({ exchange, picked, close }: MessageDetailsProps)
         <>
           <strong>{boxText(message.send.label, t).fullText}</strong>
           <p>
-            {t('messages.route', {
+            {t('exchange.route', {
               from: nameOf(message.send.from),
               to: message.to.map(nameOf).join(', '),
               fate: message.fate,

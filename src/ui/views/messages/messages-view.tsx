@@ -22,7 +22,12 @@ export function MessagesView(props: ViewProps): JSX.Element {
   const room = useRoom(frame);
   const textSize = sizes.fontSize * Math.max(1, useLeastText(props.box) / sizes.smallFontSize);
   return (
-    <div ref={frame} className="messages" style={{ '--messages-text': textSize } as CSSProperties} data-testid="messages">
+    <div
+      ref={frame}
+      className="messages"
+      style={{ '--messages-text': textSize } as CSSProperties}
+      data-testid="messages"
+    >
       {room && <MessagesInRoom {...props} room={room} />}
     </div>
   );

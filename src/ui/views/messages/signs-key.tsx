@@ -15,7 +15,11 @@ export function SignsKey(): JSX.Element {
     <ul className="story-key" data-testid="signs">
       {signs.map((sign) => (
         <li key={sign}>
-          <svg aria-hidden="true" style={{ width: ems(width) }} viewBox={`${-margin} ${-height / 2} ${width} ${height}`}>
+          <svg
+            aria-hidden="true"
+            style={{ width: ems(width) }}
+            viewBox={`${-margin} ${-height / 2} ${width} ${height}`}
+          >
             <Shapes shapes={drawSign(sign)} />
           </svg>
           {t(`exchange.sign.${sign}`)}

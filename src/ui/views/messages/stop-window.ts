@@ -1,11 +1,10 @@
-import { spanOfSteps } from '../../../engine/messages/diagram/diagram';
+import { type Span, spanOfSteps } from '../../../engine/messages/diagram/diagram';
 import { diagramAt, type Layout } from '../../../engine/messages/diagram/live-layout';
 import { sizes } from '../../../engine/messages/diagram/shapes';
 import type { Exchange } from '../../../engine/messages/exchange-types';
 import { firstStepOf } from '../../../engine/messages/first-step';
 import { stepAt } from '../../../engine/runs/timeline';
 import type { ViewProps } from '../../layout/box';
-import type { Span } from './follow';
 
 export type Stretch = NonNullable<ViewProps['stretch']>;
 

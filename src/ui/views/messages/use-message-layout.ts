@@ -1,14 +1,20 @@
 import { use, useCallback, useEffect, useLayoutEffect, useMemo, useReducer } from 'react';
 import { createTranslator } from '../../../engine/i18n/translator';
 import type { ProtocolEntry } from '../../../engine/kernel/entry';
+import type { StepIndex } from '../../../engine/kernel/ids';
 import { oncePer } from '../../../engine/kernel/once-per';
+import { type Diagram, type Span, spanOfSteps } from '../../../engine/messages/diagram/diagram';
+import type { Columns } from '../../../engine/messages/diagram/lanes';
+import {
+  diagramAt,
+  type Layout,
+  lastDrawnStep,
+  layOut,
+  nextArrowStep,
+} from '../../../engine/messages/diagram/live-layout';
+import type { LayoutOptions } from '../../../engine/messages/diagram/rows';
 import { exchangeOf } from '../../../engine/messages/exchange';
 import type { Exchange } from '../../../engine/messages/exchange-types';
-import { diagramAt, lastDrawnStep, type Layout, layOut, nextArrowStep } from '../../../engine/messages/diagram/live-layout';
-import { type Diagram, spanOfSteps } from '../../../engine/messages/diagram/diagram';
-import type { Columns } from '../../../engine/messages/diagram/lanes';
-import type { LayoutOptions } from '../../../engine/messages/diagram/rows';
-import type { StepIndex } from '../../../engine/kernel/ids';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { instantOf } from '../../../engine/runs/timeline';
 import { offerViewStops } from '../../../state/page/talk/view-stops';
@@ -16,7 +22,6 @@ import { usePage } from '../../../state/page/use-page';
 import { atViewPosition } from '../../../state/player/position';
 import { usePlayer, usePlayerStore, useThrottledPlayer } from '../../../state/player/use-player';
 import { lateData } from '../../late/late';
-import type { Span } from './follow';
 
 export interface LaidOut {
   readonly exchange: Exchange;
@@ -32,7 +37,10 @@ export function useExchange(): Exchange {
   const entry = usePlayer((state) => state.entry);
   const annotator = use(annotatorOf(entry)(entry.protocol.id));
   const trace = useThrottledPlayer(currentTrace);
-  const read = useCallback((length: number) => exchangeOf(trace, entry.portrait, annotator, length), [trace, entry, annotator]);
+  const read = useCallback(
+    (length: number) => exchangeOf(trace, entry.portrait, annotator, length),
+    [trace, entry, annotator],
+  );
   return useSlices(read, trace.steps.length);
 }
 
@@ -55,7 +63,8 @@ function useSlices<T extends { readonly length: number }>(read: (length: number)
     let known = read(Math.min(total, stepsInSlice));
     return (): T => {
       const deadline = performance.now() + mostMsInRender;
-      while (known.length < total && performance.now() < deadline) known = read(Math.min(total, known.length + stepsInSlice));
+      while (known.length < total && performance.now() < deadline)
+        known = read(Math.min(total, known.length + stepsInSlice));
       return known;
     };
   }, [read, total]);

@@ -26,7 +26,8 @@ export function useTopEdge(sight: Sight, step: number, isMoving: boolean, subjec
   const before = useRef({ step, top: 0, subject });
   const mayStay = held?.step === step || (isMoving && held?.by === 'scrollBack' && held.step < step);
   const { current, height } = sight;
-  const hidesClicked = held?.by === 'click' && current !== null && (current.bottom <= held.top || current.bottom > held.top + height);
+  const hidesClicked =
+    held?.by === 'click' && current !== null && (current.bottom <= held.top || current.bottom > held.top + height);
   if (held !== null && (!mayStay || hidesClicked || held.subject !== subject)) hold(null);
   const playsOn = isMoving && before.current.subject === subject && before.current.step <= step;
   const top = held?.top ?? (playsOn ? playingTop(sight, before.current.top) : followingTop(sight));
@@ -36,7 +37,8 @@ export function useTopEdge(sight: Sight, step: number, isMoving: boolean, subjec
   return {
     top,
     lowest: Math.max(top, lowestTop(sight)),
-    scrollTo: (wanted) => hold({ subject, step, top: wanted, by: wanted < followingTop(sight) - 2 ? 'scrollBack' : 'scroll' }),
+    scrollTo: (wanted) =>
+      hold({ subject, step, top: wanted, by: wanted < followingTop(sight) - 2 ? 'scrollBack' : 'scroll' }),
     holdFor: (goal) => hold({ subject, step: goal, top, by: 'click' }),
   };
 }
