@@ -1,0 +1,104 @@
+import { type RulesOfRun, rulesOffText } from '../../story/rules-off';
+import { wrap } from '../../text/wrap';
+import { draw } from '../diagram/draw';
+import type { Drawing, DrawOptions, Sign, Target } from '../diagram/drawing';
+import type { LaneMembers } from '../diagram/lanes';
+import { type Paint, type Shape, sizes } from '../diagram/shapes';
+import { type Figure, isEvent } from './figure';
+import { drawKey, type Strip } from './key';
+
+/** The labels that an exam leaves out, by their `blankKey`. */
+export type Blanks = 'all' | readonly string[];
+
+export const hasAnyBlank = (blanks: Blanks): boolean => blanks === 'all' || blanks.length > 0;
+
+export interface PictureOptions {
+  readonly title: string;
+  readonly rules: RulesOfRun;
+  /** Only for a figure with `isExam`. */
+  readonly blanks?: Blanks;
+  readonly isSolution?: boolean;
+}
+
+export interface Label extends Target {
+  readonly blankKey: string;
+}
+
+/** A figure in one piece, for a file and its preview: the head, the names, the diagram and the key. */
+export interface Picture {
+  readonly figure: Figure;
+  readonly title: string;
+  readonly head: Strip;
+  readonly key: Strip;
+  readonly look: Look;
+  /** All that can become a blank, in reading order. */
+  readonly labels: readonly Label[];
+  readonly isEmpty: boolean;
+}
+
+type Look = Omit<DrawOptions, 'top' | 'bottom'>;
+
+/** It fits the text of an A4 page unscaled, up to ten lanes. */
+export const pictureWidth = (lanes: readonly LaneMembers[]): number => 64 * Math.max(10, lanes.length);
+
+export function* pictureInParts(figure: Figure, options: PictureOptions): Generator<void, Picture> {
+  const { diagram, families, t, isExam } = figure;
+  const { blanks = [], isSolution = false } = options;
+  const keys = new Set<string>();
+  for (const { rows } of isExam ? drawInParts(figure, { families }) : []) {
+    for (const { blankKey } of labelsIn(rows)) if (blanks === 'all' || blanks.includes(blankKey)) keys.add(blankKey);
+    yield;
+  }
+  const look = isExam
+    ? { families, isSolution, blanks: new Map([...keys].map((key, i) => [key, i + 1])) }
+    : { families };
+  const labels: Label[] = [];
+  const used = new Set<Sign>();
+  let isEmpty = true;
+  for (const { rows } of drawInParts(figure, look)) {
+    labels.push(...labelsIn(rows));
+    for (const sign of rows.flatMap(({ signs }) => signs)) used.add(sign);
+    isEmpty &&= !rows.some(isEvent);
+    yield;
+  }
+  const neutralTitle = t(isExam && isSolution ? 'messages.figure.solution' : 'messages.figure.title');
+  const title = isExam ? neutralTitle : options.title || neutralTitle;
+  const rulesOff = rulesOffText(options.rules, t);
+  // The wording of a rule can hold an answer.
+  const warning = rulesOff !== '' && isExam && !isSolution ? t('messages.figure.changedRules') : rulesOff;
+  const head = drawHead(title, warning, diagram.width);
+  return { figure, title, head, key: drawKey(used, diagram.width, t), look, labels, isEmpty };
+}
+
+const partHeight = 100 * sizes.rowHeight;
+
+/** The whole diagram from the top. Each row is in exactly one part. */
+export function* drawInParts({ diagram }: Figure, look: Look): Generator<Drawing> {
+  for (let top = 0; top < diagram.height; top += partHeight) {
+    const bottom = Math.min(top + partHeight, diagram.height);
+    const { behind, rows } = draw(diagram, { ...look, top, bottom });
+    yield { behind, rows: rows.filter((row) => row.top >= top && row.top < bottom) };
+  }
+}
+
+const isLabel = (target: Target): target is Label => target.kind !== 'arrow' && target.blankKey !== null;
+
+const labelsIn = (rows: Drawing['rows']): readonly Label[] =>
+  rows.flatMap(({ targets }) => targets.filter(isLabel).sort((a, b) => a.x - b.x));
+
+const titleSize = 17;
+
+function drawHead(title: string, warning: string, width: number): Strip {
+  const shapes: Shape[] = [];
+  let y = 0;
+  const write = (whole: string, size: number, fill: Paint): void => {
+    // Bold letters need more room.
+    for (const text of wrap(whole.replace(/\s+/g, ' '), { room: 0.94 * width, font: size, most: 4 })) {
+      shapes.push({ type: 'text', x: 0, y: y + size, text, size, fill, anchor: 'start', isBold: true });
+      y += size + 5;
+    }
+  };
+  write(title, titleSize, 'ink');
+  write(warning, sizes.fontSize, 'bad');
+  return { groups: [{ x: 0, y: 0, shapes }], height: y + 6 };
+}
