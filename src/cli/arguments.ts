@@ -9,8 +9,8 @@ import { readServe, type ServeRequest, serveOptions } from './serve-arguments';
 
 export const formats = [
   ...(['transcript', 'facts', 'trace', 'events'] as const),
-  ...(['csv', 'markdown', 'html', 'shiviz', 'itf', 'mermaid', 'story', 'story-json'] as const),
-] satisfies readonly (RunFormat | 'transcript')[];
+  ...(['csv', 'markdown', 'html', 'svg', 'shiviz', 'itf', 'mermaid', 'story', 'story-json'] as const),
+] satisfies readonly (RunFormat | 'transcript' | 'svg')[];
 export type Format = (typeof formats)[number];
 
 export interface Showing {
@@ -210,8 +210,8 @@ function readCommand(
   const format = formats.find((name) => name === (values.format ?? (command === 'run' ? 'transcript' : 'facts')));
   if (format === undefined) return misuse('badFormat', String(values.format));
   const hasEveryStep = values['every-step'] === true;
-  if (hasEveryStep && format !== 'markdown' && format !== 'html')
-    return misuse('optionOfRun', '--every-step', '--format markdown|html');
+  if (hasEveryStep && !['markdown', 'html', 'svg'].includes(format))
+    return misuse('optionOfRun', '--every-step', '--format markdown|html|svg');
   const showing = { format, steps, language, ...(hasEveryStep && { hasEveryStep }) };
   return command === 'run' ? { type: 'run', file, seed, ...showing } : { type: 'replay', file, ...showing };
 }

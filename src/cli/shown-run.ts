@@ -8,6 +8,7 @@ import { inLanguage, stepLines, transcript } from '../engine/scenario/transcript
 import { onPaper } from '../engine/story/notes';
 import { clipped, wholeRun } from '../engine/trace-formats/step-range';
 import { writeRun } from '../engine/trace-formats/write-run';
+import { writeSvg } from '../engine/trace-formats/write-svg';
 import type { Showing } from './arguments';
 import { harmIn } from './harm';
 
@@ -25,12 +26,13 @@ export async function shownRun(
   const words = createTranslator(language);
   if (format !== 'transcript') {
     const all = scenes === null ? [] : notesIn(scenes.performance);
-    const notes = (format === 'markdown' || format === 'html' ? onPaper(all) : all).map((note) => ({
+    const notes = (['markdown', 'html', 'svg'].includes(format) ? onPaper(all) : all).map((note) => ({
       ...note,
       text: inLanguage(note.text, { language, words }),
     }));
     const annotator = await entry.annotator?.();
-    return writeRun(format, trace, entry, { title, words, language, range: steps, notes, annotator, hasEveryStep });
+    const options = { title, words, language, range: steps, notes, annotator, hasEveryStep };
+    return format === 'svg' ? [writeSvg(trace, entry, options)] : writeRun(format, trace, entry, options);
   }
   const lines =
     scenes !== null && steps === wholeRun

@@ -12,7 +12,7 @@ const file = (name: string): string => join(import.meta.dirname, 'files', name);
 const controlsIn = ({ output, errors }) => [output, ...errors].join('\n').match(/(?![\t\n]|\r\n)\p{Cc}/gu) ?? [];
 
 describe('control characters', () => {
-  it.each(['transcript', ...Object.keys(runFormats)])(
+  it.each(['transcript', 'svg', ...Object.keys(runFormats)])(
     'of titles and data do not reach the terminal in %s',
     async (format) => {
       for (const name of ['escape-in-title.txt', 'escape-in-data.txt']) {
