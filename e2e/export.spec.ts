@@ -141,12 +141,42 @@ test('the preview is the figure of the view on the screen, on white, and the use
   await page.getByTestId('export-range-chapter').check();
   await page.getByTestId('export-chapter').selectOption({ index: 0 });
   expect((await saved(page, 'svg')).text).toContain('>vote S5');
-  await page.getByTestId('export-blank').check();
-  const blank = await saved(page, 'svg');
-  expect(blank.name).toMatch(/\.1-\d+\.messages\.blank\.svg$/);
-  expect(blank.text).not.toContain('vote S5');
   await chooseSteps(page, 9, 2);
   await expect(page.getByTestId('export-preview')).toContainText('Choose two steps');
+});
+
+test('a click or a key makes a label a blank, and the solution is a second file', async ({ page }) => {
+  await openPage(page);
+  await toEnd(page);
+  await openExport(page);
+  await chooseFigure(page, 'messages');
+  const preview = page.getByTestId('export-preview');
+  const labels = preview.getByRole('option');
+  await preview
+    .getByRole('option', { name: /^vote S5/ })
+    .first()
+    .click();
+  await expect(preview).toContainText('Part 1');
+  await expect(preview).not.toContainText('COMMIT');
+  await page.keyboard.press('End');
+  await expect(preview).toContainText('COMMIT');
+  await expect(preview).not.toContainText('Part 1');
+  const last = await labels.last().getAttribute('title');
+  await page.keyboard.press('Space');
+  await expect(labels.last()).toHaveAttribute('aria-selected', 'true');
+  const exam = await saved(page, 'svg');
+  await page.getByTestId('export-solution').check();
+  const solution = await saved(page, 'svg');
+  expect([exam.name, solution.name]).toEqual(['ensemble-exam.svg', 'ensemble-exam.solution.svg']);
+  expect(await readSvg(page, exam.text)).toMatchObject({ error: '', texts: expect.arrayContaining(['UPTODATE']) });
+  for (const text of ['vote S5', last])
+    expect([exam, solution].map((file) => file.text.includes(text))).toEqual([false, true]);
+
+  await page.getByTestId('export-blank-none').click();
+  await expect(preview).toContainText('Kill the leader');
+  await page.getByTestId('export-blank-all').click();
+  await expect(preview.getByRole('option', { selected: false })).toHaveCount(0);
+  expect((await saved(page, 'svg')).text).not.toContain('UPTODATE');
 });
 
 test('an animation has the announced frames, shows progress, and can be cancelled', async ({ page }) => {

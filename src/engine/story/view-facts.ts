@@ -10,10 +10,10 @@ export interface ViewFacts {
   readonly showsSteps?: boolean;
   /** It shows one role at a time. */
   readonly showsOneRole?: boolean;
-  /** Its exported figure shows a range of steps, and not the playhead. It needs `loadFigure` for that. */
+  /** Its exported figure shows a range of steps, and not the playhead. It needs `loadFigure` or `exportsDiagram` for that. */
   readonly hasRange?: boolean;
-  /** Its exported figure can have blanks in place of its labels. */
-  readonly hasBlanks?: boolean;
+  /** Its exported figure is the sequence diagram of `engine/messages/figure`. */
+  readonly exportsDiagram?: boolean;
   /** A handout with this view has a sequence diagram for each chapter. */
   readonly hasChapterDiagrams?: boolean;
   /** A printed stop needs no stage above it. */
@@ -34,7 +34,7 @@ const rows = {
     height: 'tall',
     showsSteps: true,
     hasRange: true,
-    hasBlanks: true,
+    exportsDiagram: true,
     hasChapterDiagrams: true,
     printsAllSteps: true,
   },

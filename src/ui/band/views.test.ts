@@ -5,7 +5,7 @@ import { keyBindings } from '../keys-sheet/keys';
 import { views } from './views';
 
 describe.each(viewNames)('the view %s', (name) => {
-  const { key, hasRange, hasBlanks } = viewFacts[name];
+  const { key, hasRange, exportsDiagram } = viewFacts[name];
 
   it('has a key that nothing else has', () => {
     expect(keyBindings[key]).toBe(name);
@@ -16,8 +16,8 @@ describe.each(viewNames)('the view %s', (name) => {
     expect(ids.filter((id) => !hasText('en', id))).toEqual([]);
   });
 
-  if (hasRange || hasBlanks)
-    it('draws its own figure, because a printed view gets no range and no blanks', () => {
+  if (hasRange && !exportsDiagram)
+    it('draws its own figure, because a printed view gets no range', () => {
       expect(views[name].loadFigure).toBeTypeOf('function');
     });
 });

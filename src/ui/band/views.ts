@@ -71,7 +71,6 @@ export const views: Readonly<Record<ViewName, View>> = {
     isOffered: isSimulated,
     leastHeight: () => ({ lines: 12 }),
     loadPrinted: async (request) => (await import('../views/messages/printed-messages')).loadPrinted(request),
-    loadFigure: async (request) => (await import('../views/messages/message-figure')).loadFigure(request),
   },
 };
 

@@ -1,6 +1,5 @@
 import type { ComponentType, JSX } from 'react';
 import type { LanguageTag } from '../../engine/i18n/languages';
-import type { Translate } from '../../engine/i18n/translator';
 import type { ProtocolEntry } from '../../engine/kernel/entry';
 import type { Instant } from '../../engine/kernel/ids';
 import type { AnyTrace } from '../../engine/runs/any-trace';
@@ -36,10 +35,7 @@ export interface PrintRequest {
 
 export interface FigureRequest extends Pick<PrintedViewProps, 'run' | 'trace' | 'entry'> {
   readonly range: StepRange;
-  readonly isBlank: boolean;
-  readonly t: Translate;
-  readonly signal: AbortSignal;
 }
 
-/** The SVG elements of an exported figure from the top, or why there are none. */
-export type FigureDrawings = readonly JSX.Element[] | 'tooLong' | 'noMessages';
+/** The SVG elements of an exported figure from the top. */
+export type FigureDrawings = readonly JSX.Element[];

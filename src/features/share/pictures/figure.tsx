@@ -1,5 +1,4 @@
 import type { JSX } from 'react';
-import type { Translate } from '../../../engine/i18n/translator';
 import { currentTrace } from '../../../engine/runs/selectors';
 import type { RulesOfRun } from '../../../engine/story/rules-off';
 import type { ViewName } from '../../../engine/story/view-facts';
@@ -19,16 +18,10 @@ export interface FigureWish {
   readonly figure: ViewName | 'cards';
   /** Only for a view with `hasRange`. The others show the playhead. */
   readonly range: StepRange;
-  readonly isBlank: boolean;
-  readonly t: Translate;
 }
 
-/** The drawings that make the figure of one view, or of the cards, or why there are none. The protocol must offer that view. */
-export async function figureOf(
-  state: PlayerState,
-  { figure, range, isBlank, t }: FigureWish,
-  signal: AbortSignal,
-): Promise<FigureDrawings> {
+/** The drawings that make the figure of one view, or of the cards. The protocol must offer that view. */
+export async function figureOf(state: PlayerState, { figure, range }: FigureWish): Promise<FigureDrawings> {
   const { entry, title, playhead, language } = state;
   const [run, trace] = [toldRun(state), currentTrace(state)];
   const moment = { run, trace, entry, now: playhead };
@@ -36,10 +29,7 @@ export async function figureOf(
   if (figure === 'cards') return [<PrintedStage key="cards" {...moment} title={title} />];
   const banner = <RulesOff key="rules" portrait={entry.portrait} setup={trace.setup} />;
   const { loadFigure, loadPrinted, figureRoom = usualRoom } = views[figure];
-  if (loadFigure) {
-    const drawings = await loadFigure({ run, trace, entry, range, isBlank, t, signal });
-    return typeof drawings === 'string' ? drawings : [banner, ...drawings];
-  }
+  if (loadFigure) return [banner, ...(await loadFigure({ run, trace, entry, range }))];
   const View = await loadPrinted({ entry, language, onScreen: () => state });
   return [banner, <View key="view" {...moment} {...figureRoom} />];
 }

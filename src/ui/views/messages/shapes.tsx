@@ -1,7 +1,9 @@
 import type { JSX } from 'react';
 import type { Paint, Shape } from '../../../engine/messages/diagram/shapes';
 
-const colours: Readonly<Record<Paint, string>> = {
+type Colours = Readonly<Record<Paint, string>>;
+
+const themeColours: Colours = {
   background: 'var(--diagram-ground, var(--paper))',
   ink: 'var(--ink)',
   dim: 'var(--ink-2)',
@@ -17,11 +19,17 @@ const colours: Readonly<Record<Paint, string>> = {
 };
 
 /** Shapes of a diagram in the colours of the theme, for an `<svg>`. If that is not on paper, set `--diagram-ground`. */
-export function Shapes({ shapes }: { readonly shapes: readonly Shape[] }): JSX.Element {
-  return <>{shapes.map(elementOf)}</>;
+export function Shapes({
+  shapes,
+  colours = themeColours,
+}: {
+  readonly shapes: readonly Shape[];
+  readonly colours?: Colours;
+}): JSX.Element {
+  return <>{shapes.map((shape, key) => elementOf(shape, key, colours))}</>;
 }
 
-function elementOf(shape: Shape, key: number): JSX.Element {
+function elementOf(shape: Shape, key: number, colours: Colours): JSX.Element {
   const fill = shape.fill === undefined ? 'none' : colours[shape.fill];
   if (shape.type === 'text') {
     const { x, y, size, anchor, isBold, text } = shape;

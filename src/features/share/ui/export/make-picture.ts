@@ -1,4 +1,5 @@
 import { assert } from '../../../../engine/kernel/assert';
+import { pictureFile } from '../../../../engine/messages/figure/picture-file';
 import { currentTrace } from '../../../../engine/runs/selectors';
 import { factsOfView } from '../../../../engine/story/view-facts';
 import { htmlOf } from '../../../../engine/trace-formats/report/html';
@@ -7,14 +8,16 @@ import { type StepRange, wholeRun } from '../../../../engine/trace-formats/step-
 import { toldRun } from '../../../../state/player/story/told-run';
 import { offeredViews, views } from '../../../../ui/band/views';
 import fontFile from '../../../../ui/fonts/source-sans-3.woff2?url';
+import { inParts } from '../../../../ui/hooks/in-parts';
 import type { PrintedView } from '../../../../ui/layout/printed-view';
 import type { Easel } from '../../pictures/easel';
 import type { StageLook, StagePart } from '../../pictures/stage-svg';
 import { gathered, type Work } from '../../pictures/work';
 import type { PictureKind } from './kinds';
+import { diagramName, makeDiagram, pngProblem } from './make-diagram';
 import type { Made, Source } from './make-file';
 import { reportOptions } from './report-options';
-import { type ExportSettings, figureName, hasBlanks, hasRange, widths } from './settings';
+import { type ExportSettings, figureName, hasRange, isDiagram, widths } from './settings';
 
 export interface PictureWish {
   readonly settings: ExportSettings;
@@ -74,7 +77,13 @@ async function makeStill(
       ? fileOf(`${name}.svg`, [svg], 'image/svg+xml')
       : { name: `${name}.png`, blob: await pictures.rasterOf(document, scales.png).png(svg) };
   const { figure } = settings;
-  const isBlank = hasBlanks(figure) && settings.isBlank;
+  if (isDiagram(figure)) {
+    const picture = await makeDiagram(settings, source, work.signal);
+    if ('problem' in picture) return picture;
+    const problem = kind === 'png' ? pngProblem(picture) : null;
+    if (problem !== null) return { problem };
+    return drawn(diagramName(picture, stem), await inParts(pictureFile(picture, look.font), work.signal));
+  }
   const name = hasRange(figure) ? stem : `${base}.step-${state.step + 1}`;
   if (figure === 'screen') {
     const paint = pictures.stagePainter(
@@ -84,11 +93,10 @@ async function makeStill(
     );
     return drawn(name, paint(state.playhead));
   }
-  const drawings = await pictures.figureOf(state, { figure, range, isBlank, t }, work.signal);
-  if (typeof drawings === 'string') return refusal(drawings, range);
+  const drawings = await pictures.figureOf(state, { figure, range });
   const { pixels } = pictures.rasterOf(document, scales.cropping);
   const svg = await pictures.figureFile(drawings, { ...look, title: figureName(figure, t) }, { easel, pixels });
-  return drawn(`${name}.${figure}${isBlank ? '.blank' : ''}`, svg);
+  return drawn(`${name}.${figure}`, svg);
 }
 
 async function makeAnimation(
@@ -126,10 +134,6 @@ async function makeHandout(
   const parts = pictures.ruleHandout(where.pair, sheet, easel);
   return fileOf(`${base}.handout.html`, parts, 'text/html');
 }
-
-const refusal = (reason: 'tooLong' | 'noMessages', { from, to }: StepRange): Made => ({
-  problem: { id: `export.problem.${reason}`, values: { from: from + 1, to: to + 1 } },
-});
 
 const partOf = (state: Source['state']): StagePart => ({
   ...{ run: toldRun(state), trace: currentTrace(state), entry: state.entry, title: state.title },

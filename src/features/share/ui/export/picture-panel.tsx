@@ -2,9 +2,10 @@ import type { JSX } from 'react';
 import { useWords } from '../../../../engine/i18n/use-words';
 import { useStoredRun } from '../../../../state/player/use-player';
 import { offeredViews } from '../../../../ui/band/views';
-import { Check, Field, Select } from '../../../../ui/controls';
+import { Field, Select } from '../../../../ui/controls';
+import { DiagramPanel } from './diagram-panel';
 import { ExportButton } from './format-list';
-import { type Figure, figureName, hasBlanks, hasRange } from './settings';
+import { type ExportSettings, type Figure, figureName, hasRange, isDiagram } from './settings';
 import { LookFields, RangeFields, type SettingsFieldsProps } from './settings-fields';
 import type { Exporter } from './use-export';
 import { usePreview } from './use-preview';
@@ -18,7 +19,6 @@ export function PicturePanel({
   const { settings, change } = fields;
   const { figure } = settings;
   const entry = useStoredRun((state) => state.entry);
-  const { address, problem, isStale } = usePreview(exporter.source, settings);
   return (
     <>
       <div className="field-row">
@@ -31,15 +31,6 @@ export function PicturePanel({
             choose={(each) => change({ figure: each })}
           />
         </Field>
-        {hasBlanks(figure) && (
-          <Check
-            data-testid="export-blank"
-            checked={settings.isBlank}
-            onChange={({ target }) => change({ isBlank: target.checked })}
-          >
-            {t('export.blank')}
-          </Check>
-        )}
         <div className="export-buttons field-row">
           <ExportButton exporter={exporter} kind="png" use="copy" look="quiet" />
           <ExportButton exporter={exporter} kind="svg" use="download" look="plain" text="SVG" />
@@ -48,10 +39,28 @@ export function PicturePanel({
       </div>
       {hasRange(figure) && <RangeFields {...fields} />}
       {figure === 'screen' && <LookFields names={['view', 'theme']} {...fields} />}
-      <div className="export-preview" data-testid="export-preview" aria-busy={isStale}>
-        {address && <img src={address} alt={t('export.preview', { what: figureName(figure, t) })} />}
-        <p role="status">{problem && t(problem)}</p>
-      </div>
+      {isDiagram(figure) ? (
+        <DiagramPanel source={exporter.source} {...fields} />
+      ) : (
+        <FilePreview exporter={exporter} settings={settings} />
+      )}
     </>
+  );
+}
+
+function FilePreview({
+  exporter,
+  settings,
+}: {
+  readonly exporter: Exporter;
+  readonly settings: ExportSettings;
+}): JSX.Element {
+  const t = useWords();
+  const { address, problem, isStale } = usePreview(exporter.source, settings);
+  return (
+    <div className="export-preview" data-testid="export-preview" aria-busy={isStale}>
+      {address && <img src={address} alt={t('export.preview', { what: figureName(settings.figure, t) })} />}
+      <p role="status">{problem && t(problem)}</p>
+    </div>
   );
 }

@@ -1,4 +1,5 @@
 import type { Translate } from '../../../../engine/i18n/translator';
+import type { Blanks } from '../../../../engine/messages/figure/picture';
 import type { AnyTrace } from '../../../../engine/runs/any-trace';
 import { factsOfView, type ViewName } from '../../../../engine/story/view-facts';
 import type { StepRange } from '../../../../engine/trace-formats/step-range';
@@ -16,7 +17,7 @@ export const figureName = (figure: Figure, t: Translate): string =>
 /** The other figures show one moment. */
 export const hasRange = (figure: Figure): boolean => factsOfView(figure).hasRange === true;
 
-export const hasBlanks = (figure: Figure): boolean => factsOfView(figure).hasBlanks === true;
+export const isDiagram = (figure: Figure): boolean => factsOfView(figure).exportsDiagram === true;
 
 /** The settings for all exports. Steps count from 1, as everywhere on the page. */
 export interface ExportSettings {
@@ -27,9 +28,10 @@ export interface ExportSettings {
   readonly from: number;
   readonly to: number;
   readonly figure: Figure;
-  /** Messages has empty boxes, for an exam. */
-  readonly isBlank: boolean;
-  /** Of the report. Null until the user edits it. */
+  /** With any, the diagram is an exam. */
+  readonly blanks: Blanks;
+  readonly isSolution: boolean;
+  /** Of the report and the diagram. Null until the user edits it. */
   readonly title: string | null;
   /** Whether the report folds nothing. */
   readonly hasEveryStep: boolean;

@@ -1,0 +1,52 @@
+import type { Translate } from '../../../engine/i18n/translator';
+import { chooseLanes } from '../../../engine/messages/choose-lanes';
+import { exchangeInParts } from '../../../engine/messages/exchange-in-parts';
+import { figureInParts } from '../../../engine/messages/figure/figure';
+import {
+  type Blanks,
+  hasAnyBlank,
+  type Picture,
+  pictureInParts,
+  pictureWidth,
+} from '../../../engine/messages/figure/picture';
+import { currentTrace } from '../../../engine/runs/selectors';
+import { chapterRanges } from '../../../engine/trace-formats/chapter-ranges';
+import type { StepRange } from '../../../engine/trace-formats/step-range';
+import type { PlayerState } from '../../../state/player/contract';
+import { toldRun } from '../../../state/player/story/told-run';
+import { inParts } from '../../../ui/hooks/in-parts';
+import { laneChoiceOf } from '../../../ui/views/messages/lane-choice';
+
+export interface MessagesWish {
+  readonly range: StepRange;
+  readonly title: string;
+  readonly blanks: Blanks;
+  readonly isSolution: boolean;
+  readonly t: Translate;
+}
+
+/** The picture of Messages, with the lanes and the switches of the view. The page responds while it is made. */
+export async function messagePicture(
+  state: PlayerState,
+  { range, t, ...wish }: MessagesWish,
+  signal: AbortSignal,
+): Promise<Picture> {
+  const trace = currentTrace(state);
+  const { portrait } = state.entry;
+  const annotator = await state.entry.annotator?.();
+  const exchange = await inParts(exchangeInParts(trace, portrait, annotator, range.to + 1), signal);
+  const choice = laneChoiceOf(trace.setup);
+  const lanes = chooseLanes(exchange, range.to, choice);
+  const options = {
+    ...range,
+    lanes,
+    showsAll: choice.showsAll,
+    families: portrait.families,
+    t,
+    width: pictureWidth(lanes),
+    chapters: chapterRanges(toldRun(state), trace),
+    isExam: hasAnyBlank(wish.blanks),
+  };
+  const figure = await inParts(figureInParts(exchange, options), signal);
+  return inParts(pictureInParts(figure, { ...wish, rules: { portrait, setup: trace.setup } }), signal);
+}
