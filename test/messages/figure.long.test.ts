@@ -129,14 +129,16 @@ describe('an exam', () => {
     const { labels } = await pictureOf(crashed);
     const keys = ['UPTODATE', 'COMMIT 1.1'].map((text) => labels.find((each) => each.text === text).blankKey);
     const exam = await pictureOf(crashed, { blanks: keys.toReversed() });
-    const expected = labels.map(({ blankKey, text }) => String(keys.indexOf(blankKey) + 1 || text));
+    const expected = labels.map(({ blankKey, text }) =>
+      keys.includes(blankKey) ? `(${keys.indexOf(blankKey) + 1})` : text,
+    );
     expect(exam.labels.map(({ text }) => text)).toEqual(expected);
   });
 
   test('keeps only requests and faults with “All”', async () => {
     const paxos = await drawn(shipped('paxos-must-propose'), { blanks: 'all' });
     expect(textsIn(paxos).filter((text) => /\b[xy]\b|Pr|Accept/.test(text))).toEqual(['propose x', 'propose y']);
-    expect(await drawn(retrying)).toContain('again ×');
+    expect(await drawn(retrying)).toContain('retries');
     const commit = await drawn(retrying, { blanks: 'all' });
     expect(commit).not.toMatch(/commit|vote|decision-|waits/i);
     expect(textsIn(commit)).toContain('crash');

@@ -1,4 +1,4 @@
-import { pagesOf, spanOfSteps } from '../diagram/diagram';
+import { pagesOf, type Span, spanOfSteps } from '../diagram/diagram';
 import { draw } from '../diagram/draw';
 import type { DrawnRow } from '../diagram/drawing';
 import { drawNames } from '../diagram/lanes';
@@ -14,11 +14,6 @@ export interface PageOptions {
   readonly height: number;
   /** Only the rows that these steps touch. */
   readonly steps?: Steps;
-}
-
-interface Span {
-  readonly top: number;
-  readonly bottom: number;
 }
 
 const leastRoom = 3 * sizes.rowHeight;
@@ -52,7 +47,7 @@ function writePage(figure: Figure, { top, bottom }: Span): string {
   const { behind, rows } = draw(diagram, { top, bottom, families });
   const key = keyOf(figure, rows);
   const keyTop = sizes.namesHeight + bottom - top;
-  // Lanes reach beyond the page, and a clip path would need an id.
+  // Bends reach beyond the page, and a clip path would need an id.
   const cover = (y: number, height: number): string =>
     writeShape({ type: 'box', x: 0, y, width, height, fill: 'background' });
   const parts = [
