@@ -10,7 +10,9 @@ import { clipped, wholeRun } from '../step-range';
 import type { WriteOptions } from '../write-options';
 import { type Blocks, heading, paragraph, pausing } from './blocks';
 import { chaptersWithin } from './chapters-within';
+import { diagramOf } from './diagram';
 import { opening } from './opening';
+import { roomAfter } from './paper';
 import type { ReportedRun } from './reported-run';
 import { summaryOf } from './summary';
 import { episodeList, otherRuns } from './summary-lists';
@@ -30,6 +32,7 @@ export function* reportOf(run: ReportedRun, options: WriteOptions, { hasDiagram 
   yield* front;
   // Real logs do not show every message, and no scenario reproduces them.
   const isSimulated = entry.continued === undefined;
+  if (hasDiagram && isSimulated) yield* diagramOf(run, options, roomAfter(front));
   yield* pausing(exchangeInParts(trace, entry.portrait, annotator, range.to + 1));
   yield* writeChapters(run, yield* pausing(chaptersWithin(run, range, notes)), options);
   yield* invariants(run, range.to);

@@ -2,6 +2,7 @@ import { assert } from '../../../../engine/kernel/assert';
 import { pictureFile } from '../../../../engine/messages/figure/picture-file';
 import { currentTrace } from '../../../../engine/runs/selectors';
 import { factsOfView } from '../../../../engine/story/view-facts';
+import { diagramOf } from '../../../../engine/trace-formats/report/diagram';
 import { htmlOf } from '../../../../engine/trace-formats/report/html';
 import { paper } from '../../../../engine/trace-formats/report/paper';
 import { type StepRange, wholeRun } from '../../../../engine/trace-formats/step-range';
@@ -123,6 +124,12 @@ async function makeHandout(
   const { entry, language } = state;
   assert(where.pair !== null, 'only a pair has a handout');
   const made = await source.link();
+  const diagrams = (factsOfView(settings.view).hasChapterDiagrams ? where.pair.runs : []).map(async ({ getState }) => {
+    const options = await reportOptions({ ...source, state: getState() }, { ...settings, title: '' }, wholeRun);
+    // A heading stands above it.
+    const blocks = diagramOf({ trace: currentTrace(getState()), entry, words: t }, options, paper.height - 60);
+    return (await gathered(htmlOf(blocks), work)).join('');
+  });
   const sheet = {
     ...partOf(state),
     link: made.ok ? made.link : null,
@@ -131,7 +138,7 @@ async function makeHandout(
     t,
     View: await viewFor(state),
   };
-  const parts = pictures.ruleHandout(where.pair, sheet, easel);
+  const parts = pictures.ruleHandout(where.pair, sheet, easel, await Promise.all(diagrams));
   return fileOf(`${base}.handout.html`, parts, 'text/html');
 }
 

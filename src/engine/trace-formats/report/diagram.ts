@@ -1,0 +1,36 @@
+import { chooseLanes, usualChoice } from '../../messages/choose-lanes';
+import { exchangeInParts } from '../../messages/exchange-in-parts';
+import { figureInParts, mostRows } from '../../messages/figure/figure';
+import { figurePages } from '../../messages/figure/figure-pages';
+import { clipped, wholeRun } from '../step-range';
+import type { WriteOptions } from '../write-options';
+import { type Blocks, pausing } from './blocks';
+import { chaptersWithin } from './chapters-within';
+import { paper } from './paper';
+import type { ReportedRun } from './reported-run';
+
+/** The pages of the sequence diagram. If it is too long, a request for a range takes its place. */
+export function* diagramOf(run: ReportedRun, options: WriteOptions, firstHeight: number): Blocks {
+  const { trace, entry, words } = run;
+  const { annotator, laneChoice = usualChoice, notes = [] } = options;
+  const { from, to } = clipped(trace, options.range ?? wholeRun);
+  if (to < from) return;
+  const chapters = yield* pausing(chaptersWithin(run, { from, to }, notes));
+  const exchange = yield* pausing(exchangeInParts(trace, entry.portrait, annotator, to + 1));
+  const figure = yield* pausing(
+    figureInParts(exchange, {
+      lanes: chooseLanes(exchange, to, laneChoice),
+      showsAll: laneChoice.showsAll,
+      families: entry.portrait.families,
+      t: words,
+      width: paper.width,
+      from,
+      to,
+      chapters,
+    }),
+  );
+  const pages = figurePages(figure, { firstHeight, height: paper.height });
+  if (pages === 'tooLong')
+    yield { type: 'warning', text: words('messages.figure.tooLong', { from: from + 1, to: to + 1, most: mostRows }) };
+  else if (pages !== 'noMessages') for (const svg of pages) yield { type: 'figure', svg };
+}

@@ -1,0 +1,91 @@
+import { expect, it } from 'vitest';
+import { createTranslator } from '../../src/engine/i18n/translator';
+import { toArray } from '../../src/engine/kernel/vector';
+import { currentTrace } from '../../src/engine/runs/selectors';
+import { tell } from '../../src/engine/story/telling';
+import { summaryOf } from '../../src/engine/trace-formats/report/summary';
+import { wholeRun } from '../../src/engine/trace-formats/step-range';
+import { reportText } from '../../src/features/share/ui/export/report-fixture';
+import { pressButton } from '../../src/state/player/acts/buttons';
+import { changeLaneChoice } from '../../src/ui/views/messages/lane-choice';
+import { answerTo } from '../command-line';
+import { clusterOf } from './cluster';
+import { afterRandomPresses } from './random-presses';
+
+/** After each press, the user watches six steps, or waits for the end. */
+function played(setup, presses, script = '') {
+  const player = clusterOf(setup, script);
+  const { toEnd, stepForward } = player.getState();
+  for (const press of presses.split(' ')) {
+    if (press === 'wait') toEnd();
+    else if (pressButton(player.getState(), press)) for (let i = 0; i < 6; i++) stepForward();
+  }
+  return player;
+}
+
+it.each([
+  ['servers: 5', 'kill wait write wait restore wait', 'S5 dies. S4 leads epoch 2.'],
+  ['servers: 5', 'kill wait kill wait', 'S4 dies. S3 leads epoch 3.'],
+  ['servers: 5', 'split wait', '3 and 2. S3 leads epoch 2. Two servers look for a leader in vain.'],
+  ['servers: 5', 'write wait', 'create /a. Write 1.1 is committed. A crash cannot undo it.'],
+  [
+    'servers: 3; clients: {A: {}, B: {}}',
+    'kill wait',
+    'S2 leads, and now accepts writes. B continues its session on S1.',
+  ],
+  ['protocol: raft', 'kill wait', 'S5 dies. S2 leads term 2.'],
+  ['protocol: multi-paxos', 'write kill wait', 'S1 dies. S2 knows that v1 is chosen in slot 1.'],
+  ['protocol: two-phase-commit', 'write kill wait restore wait', 'all three participants are blocked.'],
+  ['protocol: saga', 'write kill wait restore wait', 'Order 1 waits for O.'],
+])('the title names the last fault and its own outcome: %s, %s', async (setup, presses, end) => {
+  const [title] = (await reportText(played(setup, presses))).split('\n');
+  expect(title.slice(-end.length)).toBe(end);
+});
+
+it('begins at the first act of the user, and tells all repairs at once', async () => {
+  const report = await reportText(played('servers: 5', 'kill wait restore wait', 'crash S1; run settled'));
+  const [front] = report.split('\n## ');
+  expect(front).toMatch(/\| S1 \| dead.*\| S5 \| LEADING/s);
+  expect(front.match(/^\*\*.*/gm)).toEqual(['**S5 dies.**', '**S1 and S5 are back.**']);
+  expect(report).not.toContain('For comparison');
+});
+
+it.each(['zookeeper', 'raft', 'paxos', 'multi-paxos', 'two-phase-commit', 'three-phase-commit', 'saga', 'outbox'])(
+  'a random play of %s has every fault, and each sentence under its own act',
+  async (protocol) => {
+    const state = (await afterRandomPresses(`protocol: ${protocol}`, 1)).getState();
+    const run = { trace: currentTrace(state), entry: state.entry, words: createTranslator('en') };
+    const summary = summaryOf(run, tell(run.trace, run.entry.story), wholeRun);
+    const faults = toArray(run.trace.interventions).filter(({ act }) => /crash|partition/.test(act.type));
+    expect(summary.flatMap(({ act }) => (act?.isFault ? act.step : []))).toEqual(faults.map(({ step }) => step));
+    const steps = summary.flatMap(({ act, lines }) => [act?.step ?? -1, ...lines.map(({ step }) => step)]);
+    expect(steps).toEqual(steps.toSorted((a, b) => a - b));
+  },
+);
+
+it('has the same rows in HTML and Markdown, and the values of the user stay text', async () => {
+  const player = clusterOf('servers: 3');
+  player.getState().command('S1 create /<i>& "</svg><script>"');
+  player.getState().toEnd();
+  const [html, markdown] = [await reportText(player, 'html'), await reportText(player)];
+  expect(html).toMatch(/<h1>[^<]*&lt;i&gt;&amp;.*<ul>.*<figure><svg.*<h2>Invariants.*<pre>.*&lt;script&gt;/s);
+  expect(html).not.toMatch(/<i>|<script|\ssrc=|<link|url\(/);
+  expect(html.match(/<tr>/g)).toHaveLength(markdown.match(/^\| (?!---)/gm).length);
+  expect(html.match(/<table/g)).toHaveLength(html.match(/<\/table>/g).length);
+});
+
+it('asks for a range in place of a long diagram', async () => {
+  const player = clusterOf('servers: 3', 'run 1000s');
+  changeLaneChoice(currentTrace(player.getState()).setup, { showsAll: true });
+  const html = await reportText(player, 'html');
+  expect([html.includes('<svg'), /<p role="note">Steps 1 to/.test(html)]).toEqual([false, true]);
+});
+
+it('the command writes HTML in the language of the reader, without what to do on the page', async () => {
+  const written = async (...more) => (await answerTo(['run', 'raft-healthy', '--format', ...more])).output;
+  expect(await written('html', '--language', 'zh-CN', '--every-step')).toMatch(
+    /lang="zh-CN".*<li>[^<]*\p{Script=Han}/su,
+  );
+  expect(await written('story')).toMatch(/your turn/i);
+  expect(await written('html')).not.toMatch(/your turn/i);
+});
