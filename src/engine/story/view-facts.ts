@@ -4,6 +4,8 @@ export interface ViewFacts {
   readonly key: string;
   /** A `low` view fits below the cards even on a phone. A `tall` one takes their place in a lesson. */
   readonly height?: 'low' | 'tall';
+  /** On a phone, it also takes the place of the cards in Play. */
+  readonly replacesPhoneStage?: boolean;
   /** It also serves as the slider. A screen without tabs draws it as a part of the stage, below the disks. */
   readonly isTimeLine?: boolean;
   /** It shows what has happened, and not a state. So a printed stop leaves it out at its start. */
@@ -38,6 +40,7 @@ const rows = {
     hasChapterDiagrams: true,
     printsAllSteps: true,
   },
+  inside: { key: '7', height: 'tall', replacesPhoneStage: true },
 } satisfies Record<string, ViewFacts>;
 
 export type ViewName = keyof typeof rows;

@@ -1,6 +1,7 @@
 import { useShallow } from 'zustand/react/shallow';
 import { useWords } from '../../engine/i18n/use-words';
 import { rulesOffText } from '../../engine/story/rules-off';
+import { factsOfView } from '../../engine/story/view-facts';
 import { useChosenView } from '../../state/page/chosen-view';
 import { useIsViewFull } from '../../state/page/full-view';
 import { usePlayer } from '../../state/player/use-player';
@@ -25,15 +26,24 @@ export function useRunParts(kind: Kind, hasTabs = true): Parts {
   const view = name === null ? null : { name, leastHeight };
   const summary = useSummaryWidth();
   const full = useFullParts();
+  const alone = usePartsWithoutStage();
   if (full !== null && hasTabs) return full;
+  if (alone !== null && kind === 'phone' && factsOfView(name).replacesPhoneStage)
+    return { ...alone, isViewTheStage: true };
   // The disks explain what the main view shows.
   return { ...stageParts, cards: name === mainView ? 'whole' : 'fitting', summary, view };
 }
 
-/** The parts of a run whose view fills the screen, or null. The answer to a question is drawn on the stage, so it brings that back. */
+/** The parts of a run whose view fills the screen, or null. */
 export function useFullParts(): Parts | null {
+  const parts = usePartsWithoutStage();
+  return useIsViewFull() ? parts : null;
+}
+
+/** Null while the user asks a question, because its answer is drawn on the stage. */
+function usePartsWithoutStage(): Parts | null {
   const name = useShownView();
   const isAsked = useAsked() !== null;
   const hasRulesOff = rulesOffText(usePlayedRules(), useWords()) !== '';
-  return useIsViewFull() && !isAsked ? { claim: true, notice: hasRulesOff, view: { name } } : null;
+  return isAsked ? null : { claim: true, notice: hasRulesOff, view: { name } };
 }

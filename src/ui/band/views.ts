@@ -7,6 +7,8 @@ import type { Box, QuotingProps, ViewProps } from '../layout/box';
 import type { LeastHeight } from '../layout/parts';
 import type { FigureDrawings, FigureRequest, PrintedView, PrintRequest } from '../layout/printed-view';
 import { hasAlgorithm } from '../views/algorithm/algorithms';
+import { hasInside } from '../views/inside/load-inside';
+import { canvases } from '../views/inside/sheet';
 import { hasLogs } from '../views/logs/has-logs';
 import { logsHeight } from '../views/logs/logs-height';
 import { StatesView } from '../views/states/states-view';
@@ -71,6 +73,13 @@ export const views: Readonly<Record<ViewName, View>> = {
     isOffered: isSimulated,
     leastHeight: () => ({ lines: 12 }),
     loadPrinted: async (request) => (await import('../views/messages/printed-messages')).loadPrinted(request),
+  },
+  inside: {
+    Picture: late(async () => (await import('../views/inside/inside-view')).InsideView),
+    figureRoom: { width: canvases.wide.width, height: 2 * canvases.wide.height },
+    isOffered: hasInside,
+    leastHeight: () => ({ units: canvases.wide.height }),
+    loadPrinted: async (request) => (await import('../views/inside/printed-inside')).loadPrinted(request),
   },
 };
 

@@ -1,6 +1,6 @@
 import { factsOfView } from '../../engine/story/view-facts';
 import type { Design } from './designs';
-import type { PartName, Parts } from './parts';
+import { hasShortcuts, type PartName, type Parts } from './parts';
 
 export type Heights = Readonly<Record<PartName | 'padding', number>>;
 
@@ -63,7 +63,7 @@ function usualHeights(design: Design, parts: Parts): Heights {
     mainView: parts.mainView ? mainViewLines * fonts.small - aboveMainView : 0,
     verbs: parts.mainView ? aboveMainView : parts.verbs ? heights.verbs : gap,
     quorum: parts.quorum ? heights.quorum : 0,
-    shortcuts: parts.shortcuts && parts.cards && design.shortcuts.isOwnRow ? design.shortcuts.height : 0,
+    shortcuts: hasShortcuts(parts) && design.shortcuts.isOwnRow ? design.shortcuts.height : 0,
     controls: parts.controls ? design.controls[parts.controls] : 0,
     notice: parts.notice ? noticeLines * fonts.small : 0,
     view: parts.view ? view : 0,

@@ -4,7 +4,7 @@ import { designFor } from './design-for';
 import { type Design, type LayoutKind, pageSizes } from './designs';
 import type { Kind, Measures } from './geometry';
 import { type Heights, heightsOf, totalOf, usualLanes, withSummary } from './heights-of';
-import { type PartName, type Parts, partNames, type RunBox } from './parts';
+import { hasShortcuts, type PartName, type Parts, partNames, type RunBox } from './parts';
 
 export interface LayoutRequest {
   readonly box: RunBox;
@@ -47,7 +47,7 @@ export function layoutOf(request: LayoutRequest): Layout {
     height: heights[name],
   });
   const rows = Object.fromEntries(partNames.map((name) => [name, boxOf(name)])) as Layout['boxes'];
-  const boxes = parts.shortcuts && parts.cards ? withShortcuts(rows, design) : rows;
+  const boxes = hasShortcuts(parts) ? withShortcuts(rows, design) : rows;
   const bottom = top + totalOf(heights);
   const bandTop = bottomOf(rows.shortcuts);
   const frame = { kind, parts, zoom, width, margin, bottom, boxes, bandTop, fonts, stageZoom, captionRise };

@@ -22,6 +22,8 @@ export interface Parts {
   readonly quorum?: boolean;
   /** The buttons for the usual acts. They share the quorum's line if that is wide enough, and need the cards. */
   readonly shortcuts?: boolean;
+  /** The view stands for the cards, so those buttons stay. */
+  readonly isViewTheStage?: boolean;
   /** The slider and the tabs with `buttons` to play, only that `slider` and the tabs, or a `menu` of the views. */
   readonly controls?: 'buttons' | 'slider' | 'menu';
   readonly view?: ViewPart | null;
@@ -59,6 +61,9 @@ export const partNames = [
 ] as const;
 
 export type PartName = (typeof partNames)[number];
+
+export const hasShortcuts = ({ shortcuts, cards, isViewTheStage }: Parts): boolean =>
+  Boolean(shortcuts && (cards || isViewTheStage));
 
 /** Everything above the band. */
 export const stageParts: Parts = { claim: true, messages: true, cards: 'fitting', quorum: true };

@@ -1,11 +1,23 @@
-import type { Box } from '../../layout/box';
 import { type Canvas, canvases } from './sheet';
 
-/** The layout that has the larger text in a room, with the spare height, and the factor by which it is drawn. */
-export function canvasIn(room: Pick<Box, 'width' | 'height'>): Canvas & { readonly scale: number } {
-  const { wide, narrow } = canvases;
-  const scaleOf = ({ width, height }: Canvas): number => Math.min(room.width / width, room.height / height);
-  const best = scaleOf(narrow) * narrow.font > scaleOf(wide) * wide.font ? narrow : wide;
-  const scale = scaleOf(best);
-  return { width: best.width, height: Math.round(room.height / scale), isNarrow: best.isNarrow, scale };
+export interface FittedCanvas {
+  readonly canvas: Canvas;
+  /** The size of its usual text, in the units of the room. */
+  readonly textSize: number;
+}
+
+/** In less width, the text of a wide sheet is smaller than 12 px. */
+const leastWide = 915;
+
+/** The layout that has the larger text in a room, with all spare height. Without a height, it has its usual shape. */
+export function canvasIn(width: number, height?: number): FittedCanvas {
+  const fit = (usual: Canvas & { readonly font: number }): FittedCanvas => {
+    const room = Math.max(1, height ?? (usual.height * width) / usual.width);
+    const scale = Math.min(Math.max(1, width) / usual.width, room / usual.height);
+    const canvas: Canvas = { width: usual.width, height: Math.round(room / scale), isNarrow: usual.isNarrow };
+    return { canvas, textSize: scale * usual.font };
+  };
+  const [wide, narrow] = [fit(canvases.wide), fit(canvases.narrow)];
+  // A large room keeps the wide layout, which says more.
+  return width < leastWide && narrow.textSize > wide.textSize ? narrow : wide;
 }

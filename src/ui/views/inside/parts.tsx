@@ -16,6 +16,9 @@ export interface Rect extends Point {
 
 const FontContext = createContext<number>(canvases.wide.font);
 
+/** Room for the outlines of parts that touch the edge. */
+const edge = 2;
+
 interface SheetFrameProps {
   readonly canvas: Canvas;
   readonly heading: string;
@@ -34,11 +37,13 @@ export function SheetFrame({ canvas, heading, source, description, children }: S
   const hasSource = !isNarrow && textWidth(heading, size, true) + textWidth(source, font) + 24 < width;
   return (
     // biome-ignore lint/a11y/useSemanticElements: SVG has no fieldset, and an image would hide the buttons in it
-    <svg viewBox={`0 0 ${width} ${height}`} role="group" aria-label={`${heading} ${description}`}>
+    <svg viewBox={`0 0 ${width + 2 * edge} ${height + 2 * edge}`} role="group" aria-label={`${heading} ${description}`}>
       <FontContext value={font}>
-        <Lines x={0} y={11} text={heading} room={width} most={isNarrow ? 2 : 1} size={size} isBold />
-        {hasSource && <Label x={width} y={11} text={source} anchor="end" colour={colours.dim} />}
-        {children}
+        <g transform={`translate(${edge} ${edge})`} textRendering="geometricPrecision">
+          <Lines x={0} y={11} text={heading} room={width} most={isNarrow ? 2 : 1} size={size} isBold />
+          {hasSource && <Label x={width} y={11} text={source} anchor="end" colour={colours.dim} />}
+          {children}
+        </g>
       </FontContext>
     </svg>
   );

@@ -5,6 +5,7 @@ import type { Service } from '../../model/state';
 import { onServers } from './on-servers';
 import { requestsSheet } from './requests/requests-sheet';
 import { sessionsSheet } from './sessions/sessions-sheet';
+import { sheetFor } from './sheet-for';
 import { startUpSheet } from './start-up-sheet';
 import { watchesSheet } from './watches/watches-sheet';
 
@@ -18,4 +19,4 @@ const own: readonly Sheet<Service>[] = [requestsSheet, startUpSheet, sessionsShe
 /** A sheet of the service takes the place of ZooKeeper's with the same id. */
 const sheets = new Map([...ensembleSheets.map(onServers), ...own].map((sheet) => [sheet.id, sheet]));
 
-export const inside = insideOf({ sheets: [...sheets.values()], sheetFor: () => null });
+export const inside = insideOf({ sheets: [...sheets.values()], sheetFor });

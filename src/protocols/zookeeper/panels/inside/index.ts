@@ -3,15 +3,17 @@ import type { TextFiles, Texts } from '../../../package';
 import type { ZooKeeper } from '../../model/state';
 import { catchUpSheet } from './catch-up/catch-up-sheet';
 import { requestsSheet } from './requests/requests-sheet';
+import { sheetFor } from './sheet-for';
 import { startUpSheet } from './start-up/start-up-sheet';
+import { VotesSheet } from './votes/votes-sheet';
 
 export const texts = (): TextFiles => import.meta.glob<Texts>('./*/words/*.json', { import: 'default' });
 
 export const sheets: readonly Sheet<ZooKeeper>[] = [
-  // votes
+  { id: 'votes', labelId: 'zookeeper.sheet.votes', Drawing: VotesSheet },
   requestsSheet,
   catchUpSheet,
   startUpSheet,
 ];
 
-export const inside = insideOf({ sheets, sheetFor: () => null });
+export const inside = insideOf({ sheets, sheetFor });
