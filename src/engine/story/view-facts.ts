@@ -8,8 +8,6 @@ export interface ViewFacts {
   readonly replacesPhoneStage?: boolean;
   /** It also serves as the slider. A screen without tabs draws it as a part of the stage, below the disks. */
   readonly isTimeLine?: boolean;
-  /** It shows what has happened, and not a state. So a printed stop leaves it out at its start. */
-  readonly showsSteps?: boolean;
   /** It shows one role at a time. */
   readonly showsOneRole?: boolean;
   /** Its exported figure shows a range of steps, and not the playhead. It needs `loadFigure` or `exportsDiagram` for that. */
@@ -20,24 +18,24 @@ export interface ViewFacts {
   readonly hasChapterDiagrams?: boolean;
   /** A printed stop needs no stage above it. */
   readonly printsWithoutStage?: boolean;
-  /** A printed stop shows all its steps in this view, in as many rows as they need. */
+  /** On paper it is the diagram that every stop has, so such a stop needs no picture of its end. */
   readonly printsAllSteps?: boolean;
 }
 
 /** The views below the stage, in the order of their tabs. Links, embeds and lessons use these names. */
 const rows = {
   states: { key: '1', showsOneRole: true },
-  algorithm: { key: '2', showsSteps: true, showsOneRole: true },
+  algorithm: { key: '2', showsOneRole: true },
   logs: { key: '3', height: 'low', printsWithoutStage: true },
   znodes: { key: '4' },
-  time: { key: '5', height: 'low', isTimeLine: true, showsSteps: true, hasRange: true },
+  time: { key: '5', height: 'low', isTimeLine: true, hasRange: true },
   messages: {
     key: '6',
     height: 'tall',
-    showsSteps: true,
     hasRange: true,
     exportsDiagram: true,
     hasChapterDiagrams: true,
+    printsWithoutStage: true,
     printsAllSteps: true,
   },
   inside: { key: '7', height: 'tall', replacesPhoneStage: true },

@@ -15,8 +15,6 @@ export interface PrintedViewProps {
   readonly trace: AnyTrace;
   readonly entry: ProtocolEntry;
   readonly now: Instant;
-  /** A view with `printsAllSteps` then shows all that has happened since, in as many such elements as it needs. */
-  readonly since?: Instant;
   readonly width: number;
   readonly height: number;
   /** The sheet to print, of a view that has several. */

@@ -1,17 +1,17 @@
-import type { JSX } from 'react';
+import type { CSSProperties, JSX } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import type { Annotator } from '../../../engine/kernel/annotator';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
+import { chooseLanes } from '../../../engine/messages/choose-lanes';
+import { draw } from '../../../engine/messages/diagram/draw';
+import { drawNames, evenColumns } from '../../../engine/messages/diagram/lanes';
+import { diagramAt, layOut } from '../../../engine/messages/diagram/live-layout';
+import { sizes } from '../../../engine/messages/diagram/shapes';
 import { exchangeOf } from '../../../engine/messages/exchange';
-import { firstStepOf } from '../../../engine/messages/first-step';
-import { layOut, xOfStep } from '../../../engine/messages/layout';
-import { rowsOf } from '../../../engine/messages/rows';
-import { sceneOf } from '../../../engine/messages/scene';
 import { stepAt } from '../../../engine/runs/timeline';
 import type { PrintedView, PrintedViewProps, PrintRequest } from '../../layout/printed-view';
-import { laneChoiceOf, shownLanes } from './lane-choice';
-import { MessageRow, namesWidth } from './message-row';
-import { fitLanes, followingLeft, headHeight, leastPitch, topOf } from './viewport';
+import { laneChoiceOf } from './lane-choice';
+import { Shapes } from './shapes';
 
 interface PrintedMessagesProps extends PrintedViewProps {
   readonly annotator: Annotator<ProtocolTypes> | undefined;
@@ -22,50 +22,34 @@ export async function loadPrinted({ entry }: PrintRequest): Promise<PrintedView>
   return (props) => <PrintedMessages {...props} annotator={annotator} />;
 }
 
-const usualZoom = 1.25;
+const usualZoom = 1.2;
+const onGround = { '--diagram-ground': 'var(--ground)' } as CSSProperties;
 
-/** What leads up to an instant. Paper cannot scroll, so many lanes make it smaller. */
-function PrintedMessages({ trace, entry, annotator, since, now, width, height }: PrintedMessagesProps): JSX.Element {
+/** The last rows before an instant. Paper cannot scroll, so many lanes make it smaller. */
+function PrintedMessages({ trace, entry, annotator, now, ...box }: PrintedMessagesProps): JSX.Element {
   const t = useWords();
-  const { families } = entry.portrait;
-  const choice = laneChoiceOf(trace.setup);
-  const options = { lanes: shownLanes(trace.setup, choice), showsAll: choice.showsAll, t };
-  const exchange = exchangeOf(trace, entry.portrait, annotator);
-  const layout = layOut(exchange, options);
-  const zoom = Math.min(usualZoom, height / (headHeight + leastPitch * options.lanes.length));
-  const inSight = width / zoom - namesWidth(trace.setup.processes);
   const step = stepAt(trace, now);
-  const left = followingLeft(xOfStep(layout, step), inSight);
-  const from = firstStepOf(exchange, stepAt(trace, since ?? now) + 1, step);
-  const rows =
-    since !== undefined && xOfStep(layout, from - 1) < left
-      ? rowsOf(exchange, options, { from, to: step, width: inSight })
-      : null;
-  if (rows !== null)
-    return (
-      <>
-        {rows.map((row, i) => (
-          <svg
-            // biome-ignore lint/suspicious/noArrayIndexKey: the rows keep their order
-            key={i}
-            role="presentation"
-            viewBox={`0 0 ${namesWidth(row.lanes) + Math.max(inSight, row.right)} ${row.height}`}
-            data-testid="messages"
-          >
-            <MessageRow scene={row} families={families} />
-          </svg>
-        ))}
-      </>
-    );
-  const { pitch, boxHeight } = fitLanes(options.lanes.length, height / zoom - headHeight);
-  const scene = sceneOf(layout, { left, right: left + inSight, playhead: step, lanePitch: pitch, boxHeight });
+  const choice = laneChoiceOf(trace.setup);
+  const exchange = exchangeOf(trace, entry.portrait, annotator);
+  const columns = evenColumns(chooseLanes(exchange, step, choice), box.width / usualZoom);
+  const diagram = diagramAt(layOut(exchange, { ...columns, showsAll: choice.showsAll, t }), step);
+  const { width } = diagram;
+  const room = (box.height * width) / box.width - sizes.namesHeight;
+  const highest = Math.max(0, diagram.height - room);
+  const { behind, rows } = draw(diagram, { top: highest, bottom: diagram.height, families: entry.portrait.families });
+  const whole = rows.filter(({ top }) => top >= highest);
+  const top = whole[0]?.top ?? highest;
   return (
     <svg
       role="presentation"
-      viewBox={`0 ${Math.min(0, topOf(scene, pitch) - headHeight)} ${width / zoom} ${Math.max(scene.height, height / zoom)}`}
+      viewBox={`0 0 ${width} ${sizes.namesHeight + room}`}
+      style={onGround}
       data-testid="messages"
     >
-      <MessageRow scene={scene} families={families} boxHeight={boxHeight} />
+      <Shapes shapes={drawNames(diagram)} />
+      <svg role="presentation" y={sizes.namesHeight} width={width} height={room} viewBox={`0 ${top} ${width} ${room}`}>
+        <Shapes shapes={[...behind, ...whole.flatMap(({ shapes }) => shapes)]} />
+      </svg>
     </svg>
   );
 }

@@ -11,21 +11,42 @@ function plan(stops, hasAnswers) {
   const lesson = readLesson({ file: 'own.md', text: stops.join('\n') }).value;
   return planHandout(performLesson(lesson, { entries: [entry], scenarios: [], questions: [] }).value.stops, hasAnswers);
 }
-const starts = (stops) => stops.map(({ stretches }) => stretches.map(({ hasStart }) => hasStart));
+const partsOf = ({ steps, hasStage, view, seeAlso }) =>
+  [steps && 'steps', hasStage && 'stage', view, ...seeAlso.map((index) => `see ${index}`)].filter(Boolean).join(', ');
+const parts = (stops) => stops.map(({ stretches }) => stretches.map(partsOf));
 const indexes = (stops) => stops.map(({ index }) => index);
 const first = watch('open {servers: 3}; run 5s');
 
-describe('a handout prints the start of a stop', () => {
+describe('a handout', () => {
   it.each([
-    ['run 5s', false],
-    ['open {servers: 3}; run 5s; from here; run 5s', false],
-    ['run 5s; from here', false],
-    ['open {servers: 3, start: none}; start S1 S2', false],
-    ['run 5s; from here; run 5s', true],
-    ['open {servers: 5}; run 5s; from here; run 5s', true],
-    ['open {servers: 3}; run 1s; crash S1; run 4s; from here; crash S2; run 5s', true],
-  ])('only if it is a new picture: %s', (lines, hasStart) => {
-    expect(starts(plan([first, watch(lines)], true).rest)).toEqual([[true], [hasStart]]);
+    ['run 5s', 'steps, stage'],
+    ['show states; run 5s', 'steps, states'],
+    ['show messages; run 5s', 'steps'],
+    ['run 5s; from here', 'stage'],
+    ['show states', 'states, see 0'],
+    ['show messages', 'see 0'],
+    ['show messages; run 5s; from here', 'steps'],
+    ['open {servers: 3}; run 5s', 'see 0'],
+    ['open {servers: 3}; run 10s', 'steps, stage, see 0'],
+    ['show messages; open {servers: 3}; run 10s', 'steps'],
+    ['open {servers: 3}; run 5s; from here; run 5s', 'steps, stage'],
+    ['open {servers: 3, start: none}; start S1 S2', 'stage'],
+    ['open {servers: 5}; run 5s', 'steps, stage'],
+    ['open {servers: 3}; run 1s; crash S1; run 4s', 'steps, stage'],
+  ])('prints only what is new: %s', (lines, expected) => {
+    expect(parts(plan([first, watch(lines)], true).rest)).toEqual([['steps, stage'], [expected]]);
+  });
+
+  it('repeats no picture of a stop further back', () => {
+    const logs = watch('show logs; open {servers: 3}; run 5s');
+    expect(parts(plan([logs, watch('crash S1'), logs], true).rest).at(-1)).toEqual(['see 0']);
+  });
+
+  it('prints an act between two stops once', () => {
+    const [, crash, next] = plan([first, watch('crash S1'), watch('run 5s')], true).rest.flatMap(
+      (each) => each.stretches,
+    );
+    expect([next.steps.from, next.seeAlso]).toEqual([crash.steps.to + 1, []]);
   });
 });
 
@@ -42,14 +63,15 @@ describe('a handout with predictions', () => {
   it('keeps the order of the lesson if it has the answers', () => {
     const { questions, rest } = plan(stops, true);
     expect([questions, rest].map(indexes)).toEqual([[], [0, 1, 2, 3, 4, 5]]);
-    expect(starts(rest)[1]).toEqual([false, false]);
+    expect(parts(rest)[3]).toEqual(['see 2', 'steps, stage']);
   });
 
   it('otherwise begins with the questions, and has no two about one run on a page', () => {
     const { questions, rest } = plan(stops, false);
     expect(indexes(questions)).toEqual([1, 3, 4, 5]);
     expect(indexes(rest)).toEqual([0, 2]);
-    expect(starts(questions)).toEqual([[true], [false], [false], []]);
+    expect(parts(questions)).toEqual([['steps, stage'], ['stage'], ['stage'], []]);
+    expect(parts(rest)).toEqual([['steps, stage'], ['steps, see 3']]);
     expect(indexes(questions.filter(({ startsPage }) => startsPage))).toEqual([3]);
   });
 });

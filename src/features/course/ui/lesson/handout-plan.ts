@@ -1,15 +1,7 @@
 import type { PerformedStop } from '../../../../engine/lessons/perform-lesson';
-import { shownStart } from '../../../../engine/lessons/shown-start';
+import { isAsking } from '../../../../engine/lessons/position';
 import type { Stretch } from '../../../../engine/lessons/staging';
-import { lastStep, stepAt } from '../../../../engine/runs/timeline';
-import { fingerprint } from '../../../../engine/sharing/fingerprint';
-import { isSame } from '../../../../engine/trace-formats/difference';
-
-/** A stretch on paper. Its end is always printed. */
-export interface PlannedStretch {
-  readonly stretch: Stretch;
-  readonly hasStart: boolean;
-}
+import { hasSameSetup, type PlannedStretch, planStretch } from './stretch-plan';
 
 export interface PlannedStop {
   readonly stop: PerformedStop;
@@ -33,17 +25,18 @@ export function planHandout(stops: readonly PerformedStop[], hasAnswers: boolean
   const all = stops.map((stop, index) => ({ stop, index }));
   const questions = all.filter(({ stop }) => !hasAnswers && stop.kind === 'predict');
   const rest = all.filter((each) => !questions.includes(each));
-  return { questions: withPageBreaks(planStops(questions, hasAnswers)), rest: planStops(rest, hasAnswers) };
+  const planned = planStops([...questions, ...rest], hasAnswers);
+  return { questions: withPageBreaks(planned.slice(0, questions.length)), rest: planned.slice(questions.length) };
 }
 
 function planStops(stops: readonly Numbered[], hasAnswers: boolean): readonly PlannedStop[] {
-  let previous: Stretch | null = null;
+  const printed: PlannedStretch[] = [];
   return stops.map(({ stop, index }) => {
     const isRevealed = hasAnswers || stop.kind === 'break';
-    const stretches = printedStretches(stop, isRevealed).map((stretch) => {
-      const hasStart = hasSteps(stretch) && (previous === null || !continues(previous, stretch));
-      previous = stretch;
-      return { stretch, hasStart };
+    const stretches = printedStretches(stop, isRevealed).map((stretch, i) => {
+      const planned = planStretch({ stretch, index, picture: stop.picture, isSealed: isAsking(stop, i > 0) }, printed);
+      printed.push(planned);
+      return planned;
     });
     return { stop, index, isRevealed, stretches, startsPage: false };
   });
@@ -64,16 +57,3 @@ function withPageBreaks(questions: readonly PlannedStop[]): readonly PlannedStop
     return { ...question, startsPage };
   });
 }
-
-function hasSteps(stretch: Stretch): boolean {
-  const start = shownStart(stretch);
-  return start < stretch.to && stepAt(stretch.trace, start) < lastStep(stretch.trace);
-}
-
-const hasSameSetup = (a: Stretch, b: Stretch): boolean => a.entry === b.entry && isSame(a.trace.setup, b.trace.setup);
-
-/** Each stop of a lecture opens its run again, so this compares the steps and not their identity. */
-const continues = (before: Stretch, next: Stretch): boolean =>
-  before.to === next.from &&
-  hasSameSetup(before, next) &&
-  fingerprint(before.trace.steps) === fingerprint(next.trace.steps, before.trace.steps.length);
