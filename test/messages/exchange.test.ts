@@ -3,7 +3,7 @@ import { worldAt } from '../../src/engine/kernel/run';
 import { causesOf } from '../../src/engine/messages/causes';
 import { worldsOf } from '../../src/engine/messages/step-context';
 import { act, ms, order, p1, p2, p3, runFor } from '../kernel/toy';
-import { booted, drawn, exchangeIn, fates, lane, repeating, tamper, tell } from './talking-toys';
+import { booted, drawn, exchangeIn, fates, repeating, rowTexts, tamper, tell } from './talking-toys';
 
 const settled = (trace) => runFor(trace, ms(25));
 
@@ -28,36 +28,52 @@ describe('the exchange of a run', () => {
 
   it('draws both copies of a duplicate', () => {
     const scene = drawn(settled(tamper(tell(booted(), 'hello'), 'duplicate')));
-    expect(scene.arrows.map(({ isCopy }) => isCopy)).toEqual([false, true]);
-    expect(lane(scene, p2)).toEqual(['duplicate']);
+    expect(rowTexts(scene)).toEqual(['hello: P1 to P2', 'hello: P1 to P2', 'P2: duplicate']);
   });
 
-  it('leaves out the arrow of a needless message, but not its label, and never a refusal', () => {
+  it('leaves out the head of a needless message, but not its label, and never a refusal', () => {
     const trace = settled(tell(tell(tell(booted(), 'spare'), 'stale'), 'no'));
-    expect(lane(drawn(trace), p1)).toEqual(['spare', 'stale', 'no']);
-    expect(fates(drawn(trace))).toEqual(['stale ignored', 'no ignored']);
-    expect(fates(drawn(trace, { showsAll: true }))).toEqual(['spare ignored', 'stale ignored', 'no ignored']);
+    const signsOf = (changes) =>
+      drawn(trace, changes).rows.flatMap(({ signs }) => signs.filter((sign) => sign !== 'arrow'));
+    expect(fates(drawn(trace))).toEqual(['spare needless', 'stale ignored', 'no ignored']);
+    expect(signsOf({})).toEqual(['needless', 'ignored', 'refusal', 'ignored']);
+    expect(signsOf({ showsAll: true })).toEqual(['ignored', 'ignored', 'refusal', 'ignored']);
   });
 
   it('folds heartbeats with their answers', () => {
     const trace = runFor(repeating(booted(), 'clock'), ms(85));
-    expect([lane(drawn(trace), p1), lane(drawn(trace), p2), fates(drawn(trace))]).toEqual([['heartbeats ×6'], [], []]);
-    expect(drawn(trace, { showsAll: true }).arrows).toHaveLength(6);
+    expect(rowTexts(drawn(trace))).toEqual(['71 ms later, heartbeats ×6']);
+    expect(fates(drawn(trace, { showsAll: true }))).toHaveLength(6);
   });
 
   it('labels a heartbeat that changes something, but not behind the crash of its sender', () => {
     const sent = tell(booted(), 'ping!');
-    expect(lane(drawn(settled(sent)), p1)).toEqual(['ping!']);
+    expect(drawn(settled(sent)).rows.slice(1)).toMatchObject([
+      { type: 'arrows', text: 'ping!: P1 to P2' },
+      { text: 'P2: commits' },
+    ]);
     const late = drawn(settled(act(sent, { type: 'crash', process: p1 })));
-    expect([lane(late, p1), lane(late, p2)]).toEqual([['crash'], ['from P1: ping!', 'commits']]);
+    expect(late.rows.slice(1)).toMatchObject([
+      { text: 'P1: crash' },
+      { type: 'late', text: 'ping!: P1 to P2' },
+      { text: 'P2: commits' },
+    ]);
   });
 
   it('folds retries with their timeouts until a repair', () => {
     const waiting = runFor(repeating(act(booted(), { type: 'crash', process: p2 }), 'bell'), ms(110));
     const scene = drawn(runFor(act(waiting, { type: 'start', process: p2 }), ms(35)));
-    expect(lane(scene, p1)).toEqual(['timeout', 'ask', 'ask, again ×3', 'timeout', 'ask']);
-    expect(fates(scene)).toEqual(['ask lost', 'ask used']);
-    expect(scene.lines.filter(({ y }) => y === scene.lanes[1].y).map(({ life }) => life)).toEqual(['up', 'down', 'up']);
+    expect(rowTexts(scene)).toEqual([
+      'P2: crash',
+      'P1: timeout',
+      'ask: P1 to P2, lost',
+      '90 ms later, retries ×3',
+      'P2: restart',
+      'P1: timeout',
+      'ask: P1 to P2',
+    ]);
+    const lane = scene.behind.filter(({ d }) => d.startsWith('M300 '));
+    expect(lane.map(({ dash }) => dash !== undefined)).toEqual([false, true, false]);
   });
 
   it('draws the first retry that gets through', () => {
@@ -69,15 +85,15 @@ describe('the exchange of a run', () => {
     const split = act(booted(), { type: 'partition', groups: [[p1], [p2, p3]] });
     const healed = act(split, { type: 'heal', who: [p1, p2] });
     const scene = drawn(act(healed, { type: 'cut', from: p2, to: p3, bothWays: false }));
-    expect([p1, p2, p3].map((id) => lane(scene, id))).toEqual([
-      ['cut from P2, P3', 'reaches P2 again'],
-      ['cut from P1', 'healed', 'cannot send to P3'],
-      ['cut from P1'],
+    expect(rowTexts(scene)).toEqual([
+      'P1: cut from P2, P3; P2, P3: cut from P1',
+      'P1: reaches P2 again; P2: healed',
+      'P2: cannot send to P3',
     ]);
   });
 
   it('marks the answer to a request', () =>
-    expect(lane(drawn(order(booted(), p1, { type: 'answer' })), p1)).toEqual(['answers yes']));
+    expect(rowTexts(drawn(order(booted(), p1, { type: 'answer' })))).toEqual(['P1: answers yes']));
 
   it('folds handling by hand', () => {
     const trace = settled(tamper(tell(act(booted(), { type: 'byHand', isOn: true }), 'hello'), 'deliverNow'));
@@ -97,7 +113,7 @@ describe('the exchange of a run', () => {
     const start = booted();
     const [one, other] = [tell(start, 'one'), tell(start, 'other')];
     expect(exchangeIn(one).steps).toBe(exchangeIn(settled(one)).steps);
-    expect([one, other, start].map((trace) => lane(drawn(trace), p1))).toEqual([['one'], ['other'], []]);
+    expect([one, other, start].map((trace) => fates(drawn(trace)))).toEqual([['one flying'], ['other flying'], []]);
   });
 
   it('replays the right worlds in any order', () => {

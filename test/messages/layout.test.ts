@@ -1,136 +1,129 @@
 import { describe, expect, it } from 'vitest';
-import { replay, rewind } from '../../src/engine/kernel/run';
-import { boxText } from '../../src/engine/messages/box-text';
-import { nextArrowStep, xOfStep } from '../../src/engine/messages/layout';
-import { placeStep } from '../../src/engine/messages/place-step';
-import { rowsOf, sceneOfRow, wrap } from '../../src/engine/messages/rows';
-import { sceneOf, sceneOfSheet } from '../../src/engine/messages/scene';
-import { emptySheet } from '../../src/engine/messages/sheet';
+import { pagesOf, spanOfSteps } from '../../src/engine/messages/diagram/diagram';
+import { labelText } from '../../src/engine/messages/diagram/label-text';
+import { diagramAt, nextArrowStep } from '../../src/engine/messages/diagram/live-layout';
+import { stillDiagram } from '../../src/engine/messages/diagram/still-diagram';
+import { textWidth } from '../../src/engine/text/text-width';
 import { act, actAfter, ms, order, p1, p2, p3, runFor } from '../kernel/toy';
-import { booted, drawn, exchangeIn, fates, lane, layoutOf, options, repeating, tell } from './talking-toys';
+import {
+  booted,
+  columns,
+  drawn,
+  drawWhole,
+  exchangeIn,
+  layoutOf,
+  options,
+  repeating,
+  rowTexts,
+  tell,
+} from './talking-toys';
 
-const pinging = (time) => runFor(repeating(booted(), 'clock'), ms(time));
-const everything = { ...options, showsAll: true };
+const settled = (trace) => runFor(trace, ms(25));
+const still = (trace, more = {}) => stillDiagram(exchangeIn(trace), options, { from: 0, to: 9999, ...more });
+const textsIn = ({ shapes }) => shapes.flatMap(({ text }) => text ?? []);
 
-describe('the layout of messages', () => {
-  it('shows at each step what a run that ends there shows', () => {
-    const busy = runFor(tell(tell(tell(repeating(pinging(40), 'bell'), 'spare'), 'beg', [p2, p3]), 'ping!'), ms(40));
-    const trace = runFor(act(busy, { type: 'die', process: p2 }), ms(40));
-    for (let step = 0; step < trace.steps.length; step++)
-      expect(drawn(trace, {}, step)).toEqual(drawn(replay(rewind(trace, step))));
-  });
+/** A message waits for P3, while P1 and P2 exchange so many others. */
+function heldUp(count) {
+  let trace = runFor(tell(act(booted(), { type: 'pause', process: p3 }), 'slow', [p3]), ms(15));
+  for (let i = 0; i < count; i++) trace = runFor(tell(trace, `entry ${i}`), ms(15));
+  return settled(act(trace, { type: 'resume', process: p3 }));
+}
 
-  it('ends an arrow in flight at the playhead', () => {
-    const trace = runFor(tell(booted(), 'hello'), ms(25));
-    expect(drawn(trace, {}, 3).arrows).toMatchObject([
-      { fate: 'flying', ended: null, x2: xOfStep(layoutOf(trace), 3) },
+describe('the sequence diagram', () => {
+  it('gives one row to a broadcast, to equal answers and to equal marks', () => {
+    expect(rowTexts(drawn(settled(tell(booted(), 'beg', [p2, p3]))))).toEqual([
+      'beg: P1 to P2, P3',
+      'no: P2, P3 to P1, ignored',
     ]);
+    expect(textsIn(drawn(settled(tell(booted(), 'ping!', [p2, p3]))).rows.at(-1))).toEqual(['commits']);
   });
 
-  it.each([20, 52])('ends an arrow in flight just before its receiver, with lanes %i apart', (lanePitch) => {
-    const layout = layoutOf(tell(booted(), 'hello', [p3]));
-    const { arrows, lanes } = sceneOf(layout, { left: 0, right: 999, playhead: 3, lanePitch });
-    expect(lanes[2].y - arrows[0].y2).toBe(lanePitch / 4);
+  it('keeps rival requests apart', () => {
+    const trace = settled(order(tell(booted(), 'mine'), p3, { type: 'hint', to: p2, text: 'mine' }));
+    expect(rowTexts(drawn(trace))).toEqual(['mine: P1 to P2', 'mine: P3 to P2']);
   });
 
-  it('fills a row only up to the playhead', () => {
-    const trace = runFor(tell(booted(), 'beg'), ms(25));
-    const [row] = wrap(exchangeIn(trace), options, { from: 0, to: 99, width: 999 });
-    expect(sceneOfRow(row, { playhead: 3 }).arrows).toEqual(drawn(trace, {}, 3).arrows);
+  it('lets a row float at the bottom until a message arrives', () => {
+    const trace = order(tell(booted(), 'hello'), p2, { type: 'answer' });
+    expect(rowTexts(drawn(trace))).toEqual(['P2: answers yes', 'hello: P1 to P2, in flight']);
+    expect(rowTexts(drawn(settled(trace)))).toEqual(['P2: answers yes', 'hello: P1 to P2']);
   });
 
-  it('breaks rows at the same steps if all labels have one width', () => {
-    const trace = [...'abcdefghij'].reduce((run, text) => runFor(tell(run, text), ms(25)), booted());
-    const [key, worksheet] = [undefined, 150].map((labelWidth) =>
-      rowsOf(exchangeIn(trace), { ...options, labelWidth }, { from: 0, to: 99, width: 400 }).map(({ boxes }) =>
-        boxes.map(({ step }) => step),
-      ),
-    );
-    expect(key.length).toBeGreaterThan(1);
-    expect(worksheet).toEqual(key);
+  it.each([
+    [0, [], 1],
+    [1, ['slow'], 1],
+    [6, ['slow'], 2],
+  ])('bends a message that %i others overtake, with the label %j and %i lines', (count, label, lineCount) => {
+    const { rows, behind } = drawn(heldUp(count));
+    expect([rows.at(-1).type, textsIn(rows.at(-1))]).toEqual(['late', label]);
+    expect(behind.filter(({ stroke }) => stroke !== 'line')).toHaveLength(lineCount);
   });
 
-  it('never draws two arrows of a broadcast on one line', () => {
-    for (let between = 0; between < 12; between++) {
-      const sent = tell(booted(), 'hello', [p2, p3]);
-      const exchange = exchangeIn(runFor(sent, ms(25)));
-      const sheet = emptySheet(sent.setup, options);
-      for (const step of exchange.steps) {
-        placeStep(sheet, step);
-        // Steps on other lanes would take this room.
-        if (step.arrivals.length > 0) sheet.x += 8 * between;
-      }
-      const [near, far] = sceneOfSheet(sheet, { left: 0, right: 999, playhead: 99 }, 0).arrows;
-      const passes = far.x1 + ((far.x2 - far.x1) * (near.y2 - far.y1)) / (far.y2 - far.y1);
-      expect(Math.abs(passes - near.x2)).toBeGreaterThan(8);
-    }
-  });
-
-  it('breaks the lanes only for a long wait', () => {
+  it('gives a row only to a long wait', () => {
     const paused = actAfter(order(booted(), p1), ms(20), { type: 'pause', process: p1 });
-    expect(drawn(actAfter(paused, ms(2000), { type: 'resume', process: p1 })).breaks.map(({ text }) => text)).toEqual([
-      '2 s',
-    ]);
+    const trace = actAfter(paused, ms(2000), { type: 'resume', process: p1 });
+    expect(rowTexts(drawn(trace))).toEqual(['P1: paused', '2 s later', 'P1: resumes']);
   });
 
-  it('leaves out a hidden lane with its messages', () => {
-    const scene = drawn(runFor(tell(tell(booted(), 'beg'), 'hello', [p2, p3]), ms(25)), { lanes: [p1, p3] });
-    expect([lane(scene, p1), fates(scene)]).toEqual([['hello'], ['hello used']]);
+  it('leaves out the messages of a hidden lane, and those within a lane', () => {
+    const trace = settled(tell(tell(booted(), 'beg'), 'hello', [p2, p3]));
+    expect(rowTexts(drawn(trace, columns([p1], [p3])))).toEqual(['hello: P1 to P3']);
+    expect(rowTexts(drawn(trace, columns([p1, p2], [p3])))).toEqual(['hello: P12 to P3']);
   });
 
-  it('finds in a window exactly what reaches into it', () => {
-    const trace = runFor(
-      act(runFor(tell(act(pinging(1), { type: 'pause', process: p3 }), 'slow', [p3]), ms(6000)), {
-        type: 'resume',
-        process: p3,
-      }),
-      ms(1),
-    );
-    const [layout, whole] = [layoutOf(trace, everything), drawn(trace, everything)];
-    for (let left = 0; left < layout.width; left += 3001) {
-      const right = left + 700;
-      const { arrows, boxes } = sceneOf(layout, { left, right, playhead: layout.length });
-      expect(arrows).toEqual(whole.arrows.filter(({ x1, x2 }) => x1 <= right && x2 >= left));
-      expect(boxes).toEqual(whole.boxes.filter(({ x, width }) => x <= right && x + width >= left));
+  it('draws in a window exactly the rows that reach into it, and a bend that passes', () => {
+    const diagram = diagramAt(layoutOf(heldUp(5)), 999);
+    for (let top = 90; top < diagram.height - 50; top += 37) {
+      const { rows, behind } = drawWhole(diagram, { top, bottom: top + 40 });
+      expect(rows).toEqual(drawWhole(diagram).rows.filter((row) => row.top < top + 40 && row.top + row.height > top));
+      expect(behind.filter(({ stroke }) => stroke !== 'line')).toHaveLength(1);
     }
+  });
+
+  it('lights the row of a step, and knows where it is', () => {
+    const diagram = diagramAt(layoutOf(settled(tell(booted(), 'beg'))), 5);
+    const lit = drawWhole(diagram, { lit: new Set([5]) }).rows.filter(({ shapes }) =>
+      shapes.some(({ stroke }) => stroke === 'highlight'),
+    );
+    expect(rowTexts({ rows: lit })).toEqual(['no: P2 to P1, ignored']);
+    expect(spanOfSteps(diagram, 5, 5)).toEqual({ top: lit[0].top, bottom: lit[0].top + lit[0].height });
   });
 
   it('goes from arrow to arrow', () => {
-    const layout = layoutOf(runFor(tell(booted(), 'beg'), ms(25)));
+    const layout = layoutOf(settled(tell(booted(), 'beg')));
     expect([0, 4, 5].map((step) => nextArrowStep(layout, step, 1))).toEqual([4, 5, null]);
     expect([5, 4].map((step) => nextArrowStep(layout, step, -1))).toEqual([4, null]);
   });
 
   it.each(['x', '值', '😀'])('clips a long value of %s, and keeps what follows it', (letter) => {
-    const { text, width } = boxText(
-      { id: 'exchange.retries', values: { label: letter.repeat(5000), count: 7 } },
-      options.t,
-    );
-    expect(text).toMatch(new RegExp(`^${letter}+…, again ×7$`, 'u'));
-    expect(width).toBeLessThan(360);
+    const { text } = labelText({ id: 'exchange.pair', values: { first: letter.repeat(5000), second: 7 } }, options.t);
+    expect(text).toMatch(new RegExp(`^${letter}+…: 7$`, 'u'));
+    expect(textWidth(text, 13, true)).toBeLessThan(330);
+  });
+});
+
+describe('a diagram on paper', () => {
+  it('begins a range with the processes that are down, and the messages in flight', () => {
+    const trace = settled(tell(act(booted(), { type: 'crash', process: p3 }), 'hello'));
+    const { rows, behind } = drawWhole(still(trace, { from: 5 }));
+    expect(behind.slice(0, 3).map(({ dash }) => dash !== undefined)).toEqual([false, false, true]);
+    expect(rows.map((row) => [row.type, textsIn(row)])).toEqual([['late', ['hello']]]);
   });
 
-  it('wraps one wide step, and repeats the label of each arrow in the row in which it ends', () => {
-    const texts = Array.from({ length: 20 }, (_, i) => `entry ${i}`);
-    const trace = runFor(order(booted(), p1, ...texts.map((text) => ({ type: 'hint', to: p2, text }))), ms(25));
-    const rows = rowsOf(exchangeIn(trace), options, { from: 0, to: 99, width: 400 });
-    expect(Math.max(...rows.map(({ right }) => right))).toBe(400);
-    const labels = rows.flatMap(({ arrows, boxes }) =>
-      arrows.filter(({ fate }) => fate === 'used').map(({ box }) => boxes.find(({ key }) => key === box)),
-    );
-    expect(labels.map(({ text }) => text).sort()).toEqual(texts.sort());
-    expect(labels[0].kind).toBe('continued');
+  it('has no heading for steps that show nothing', () => {
+    const trace = tell(runFor(repeating(booted(), 'clock'), ms(25)), 'hello');
+    const headings = [3, 4, trace.steps.length - 1].map((step, i) => ({ step, text: 'ABC'[i] }));
+    expect(rowTexts(drawWhole(still(trace, { headings })))).toEqual(['A', 'C', 'hello: P1 to P2, in flight']);
   });
 
-  it('begins a range with the processes that are down', () => {
-    const trace = tell(act(booted(), { type: 'crash', process: p3 }), 'hello');
-    const [row] = rowsOf(exchangeIn(trace), options, { from: 4, to: 4, width: 400 });
-    expect(row.lines.map(({ life }) => life)).toEqual(['up', 'up', 'down']);
-  });
-
-  it('refuses a range by its rows, and not by its steps', () => {
-    const [exchange, range] = [exchangeIn(pinging(4000)), { from: 0, to: 9999, width: 400 }];
-    expect(rowsOf(exchange, options, range)).toHaveLength(1);
-    expect(rowsOf(exchange, everything, range)).toBeNull();
+  it('breaks pages between rows, and never below a heading', () => {
+    const diagram = still(heldUp(9), { headings: [5, 9, 13, 17].map((step) => ({ step, text: 'Part' })) });
+    for (let height = 60; height < 200; height += 13) {
+      const pages = pagesOf(diagram, { firstHeight: 40, height });
+      const rows = pages.map((page) => drawWhole(diagram, page).rows);
+      expect(rows.flat()).toEqual(drawWhole(diagram).rows);
+      expect(rows.map((each) => each.at(-1).type)).not.toContain('heading');
+      expect(pages.filter(({ top, bottom }, i) => bottom - top > (i === 0 ? 40 : height))).toEqual([]);
+    }
   });
 });

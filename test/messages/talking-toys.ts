@@ -2,9 +2,10 @@ import '../../src/cli/provide-texts';
 import { createTranslator } from '../../src/engine/i18n/translator';
 import { inFlight } from '../../src/engine/kernel/intervene';
 import { advanceTo, arrivalIn, begin } from '../../src/engine/kernel/run';
+import { draw } from '../../src/engine/messages/diagram/draw';
+import { evenColumns } from '../../src/engine/messages/diagram/lanes';
+import { diagramAt, layOut } from '../../src/engine/messages/diagram/live-layout';
 import { exchangeOf } from '../../src/engine/messages/exchange';
-import { layOut } from '../../src/engine/messages/layout';
-import { sceneOf } from '../../src/engine/messages/scene';
 import { act, at, ms, order, p1, p2, p3, toy, toySetup } from '../kernel/toy';
 
 const send = (to, text) => ({ type: 'send', to, connection: null, message: { type: 'HINT', text } });
@@ -47,13 +48,23 @@ export const tell = (trace, text, receivers = [p2]) =>
 export const repeating = (trace, timer) => order(trace, p1, { type: 'start', timer, span: ms(1) });
 export const tamper = (trace, type) => act(trace, { type, message: inFlight(trace.head.world)[0].id });
 
-export const options = { lanes: [p1, p2, p3], showsAll: false, t: createTranslator('en') };
+export const columns = (...groups) =>
+  evenColumns(
+    groups.map((processes) => ({ name: `P${processes.join('')}`, processes })),
+    600,
+  );
+export const options = { ...columns([p1], [p2], [p3]), showsAll: false, t: createTranslator('en') };
 export const exchangeIn = (trace) => exchangeOf(trace, portrait, annotator);
 export const layoutOf = (trace, changes = {}) => layOut(exchangeIn(trace), { ...options, ...changes });
-export const drawn = (trace, changes = {}, playhead = trace.steps.length) =>
-  sceneOf(layoutOf(trace, changes), { left: 0, right: 1e6, playhead });
+export const drawWhole = (diagram, more = {}) =>
+  draw(diagram, { top: 0, bottom: diagram.height, families: [], ...more });
+export const drawn = (trace, changes = {}, step = trace.steps.length) =>
+  drawWhole(diagramAt(layoutOf(trace, changes), step));
 
-/** The texts on a lane, without the orders that drive the toys. */
-export const lane = ({ boxes }, id) =>
-  boxes.filter(({ process, kind }) => process === id && kind !== 'request').map(({ text }) => text);
-export const fates = ({ arrows }) => arrows.map(({ text, fate }) => `${text} ${fate}`);
+/** The rows in words, without the orders that drive the toys. */
+export const rowTexts = ({ rows }) => rows.map(({ text }) => text).filter((text) => !text.endsWith(': order'));
+/** The messages that have ended, each in the row that has its end. */
+export const fates = ({ rows }) =>
+  rows
+    .filter(({ text }) => !text.endsWith('ends below'))
+    .flatMap(({ targets }) => targets.flatMap(({ text, arrow }) => (arrow ? `${text} ${arrow.fate}` : [])));

@@ -1,81 +1,68 @@
 import '../../src/cli/provide-texts';
 import { createTranslator } from '../../src/engine/i18n/translator';
 import type { ProtocolEntry } from '../../src/engine/kernel/entry';
+import { chooseLanes } from '../../src/engine/messages/choose-lanes';
+import type { Diagram } from '../../src/engine/messages/diagram/diagram';
+import { draw } from '../../src/engine/messages/diagram/draw';
+import { evenColumns } from '../../src/engine/messages/diagram/lanes';
+import { diagramAt, layOut } from '../../src/engine/messages/diagram/live-layout';
+import { stillDiagram } from '../../src/engine/messages/diagram/still-diagram';
 import { undelivered } from '../../src/engine/messages/endings';
 import { exchangeOf } from '../../src/engine/messages/exchange';
 import type { Exchange } from '../../src/engine/messages/exchange-types';
-import { layOut } from '../../src/engine/messages/layout';
-import { rowsOf } from '../../src/engine/messages/rows';
-import { sceneOf } from '../../src/engine/messages/scene';
-import { type MessageScene, sizes } from '../../src/engine/messages/scene-types';
 import type { AnyTrace } from '../../src/engine/runs/any-trace';
 import { textWidth } from '../../src/engine/text/text-width';
+import { problemsOfOrder } from '../messages/rules-of-order';
 
-/** The steps that are also wrapped into rows. */
-const range = { from: 0, to: 200, width: 1100 };
+const [phone, paper] = [350, 700];
 
-/** Lays a run out folded in English, with everything in Chinese, and in rows. */
+/** Lays a run out for a phone and for paper in both languages, and once with all messages. */
 export async function problemsOfMessages(trace: AnyTrace, entry: ProtocolEntry): Promise<readonly string[]> {
   const exchange = exchangeOf(trace, entry.portrait, await entry.annotator?.());
-  const lanes = trace.setup.processes.map(({ id }) => id);
-  const options = { lanes, showsAll: false, t: createTranslator('en') };
-  const [folded, everything] = [options, { lanes, showsAll: true, t: createTranslator('zh-CN') }].map((each) => {
-    const layout = layOut(exchange, each);
-    return sceneOf(layout, { left: 0, right: layout.width, playhead: exchange.length });
-  });
-  const rows = rowsOf(exchange, options, range);
-  if (rows === null) return ['too many rows'];
-  const problems = [folded, everything, ...rows].flatMap((scene) => [
-    ...problemsOfBoxes(scene),
-    ...problemsOfArrows(scene),
-  ]);
-  if (rows.some(({ right }) => right > range.width)) problems.push('a row is too wide');
-  if (endedArrows(rows) !== endedArrows([folded])) problems.push('the rows have other arrows than the view');
+  const to = exchange.length - 1;
+  const lanes = trace.setup.processes.map(({ id, name }) => ({ name, processes: [id] }));
+  const live = (t, showsAll) => diagramAt(layOut(exchange, { ...evenColumns(lanes, phone), showsAll, t }), to);
+  const still = (t) =>
+    stillDiagram(exchange, { ...evenColumns(chooseLanes(exchange, to), paper), showsAll: false, t }, { from: 0, to });
+  const [english, chinese] = [createTranslator('en'), createTranslator('zh-CN')];
+  const everything = live(chinese, true);
+  const problems = [live(english, false), live(chinese, false), still(english), still(chinese), everything].flatMap(
+    (diagram) => [...problemsOfOrder(exchange, diagram), ...problemsOfLabels(diagram)],
+  );
   return [...new Set([...problems, ...problemsOfFlights(exchange, everything)])];
 }
 
-const endedArrows = (scenes: readonly MessageScene[]): string =>
-  scenes
-    .flatMap(({ arrows }) => arrows)
-    .filter(({ ended }) => ended !== null && ended <= range.to)
-    .map(({ sent, ended, text, fate }) => `${sent} ${ended} ${text} ${fate}`)
-    .sort()
-    .join();
+const rowsOf = (diagram: Diagram) => draw(diagram, { top: 0, bottom: diagram.height, families: [] }).rows;
 
-function* problemsOfBoxes({ boxes }: MessageScene): Generator<string> {
-  const sorted = boxes.toSorted((a, b) => a.y - b.y || a.x - b.x);
-  for (const [i, { x, y, width, text }] of sorted.entries()) {
-    const next = sorted[i + 1];
-    if (next && next.y - y < sizes.boxHeight && next.x < x + width) yield `"${text}" overlaps "${next.text}"`;
-    if (textWidth(text, sizes.fontSize, true) > width) yield `"${text}" is wider than its box`;
-    if (/^$|^[a-z-]+(\.[a-zA-Z][\w-]*)+$|undefined|\[object/.test(text)) yield `"${text}" is no text`;
+/** Each text stays in its row, so it can only overlap the texts of that row. */
+function* problemsOfLabels(diagram: Diagram): Generator<string> {
+  let end = 0;
+  for (const { top, height, shapes, type } of rowsOf(diagram)) {
+    if (top < end) yield `the row at ${top} overlaps the one above`;
+    end = top + height;
+    const boxes = shapes.filter((shape) => shape.type === 'text').map(boxOf);
+    if (boxes.length === 0 && type !== 'late') yield `the row at ${top} has no label`;
+    for (const [i, a] of boxes.entries()) {
+      if (/^$|^[a-z-]+(\.[a-zA-Z][\w-]*)+$|undefined|\[object/.test(a.text)) yield `"${a.text}" is no text`;
+      if (a.left < 0 || a.right > diagram.width || a.top < top || a.bottom > end) yield `"${a.text}" leaves its row`;
+      for (const b of boxes.slice(i + 1))
+        if (a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom)
+          yield `"${a.text}" overlaps "${b.text}"`;
+    }
   }
 }
 
-function* problemsOfArrows({ arrows, boxes, lanes }: MessageScene): Generator<string> {
-  const byKey = new Map(boxes.map((box) => [box.key, box]));
-  const byLane = new Map(lanes.map(({ y, process }) => [process, boxes.filter((box) => box.y === y)]));
-  let previousEnd = 0;
-  for (const { box, text, from, to, x1, x2, y1, y2, ended } of arrows.toSorted(
-    (a, b) => a.ended - b.ended || a.x2 - b.x2,
-  )) {
-    const label = byKey.get(box);
-    const distance = label?.process === from ? label.x + label.width - x1 : label?.x - x2;
-    if (!label?.fullText.includes(text) || Math.abs(distance) > 8) yield `"${text}" has no label`;
-    if (x2 <= x1) yield `"${text}" goes back`;
-    if (ended === null) continue;
-    if (x2 < previousEnd) yield `"${text}" ends before an earlier step`;
-    const yAt = (x) => y1 + ((y2 - y1) * (x - x1)) / (x2 - x1);
-    const covers = ({ x, y, width }) =>
-      x <= x2 && x + width > x1 && (x2 < x + width + 8 || Math.abs(yAt(x + width) - y) < sizes.boxHeight / 2);
-    if (byLane.get(to).some(covers)) yield `"${text}" ends under a label`;
-    previousEnd = x2;
-  }
+function boxOf({ x, y, text, size, anchor, isBold }) {
+  const width = textWidth(text, size, isBold);
+  const left = x - width * { start: 0, middle: 0.5, end: 1 }[anchor];
+  return { text, left, right: left + width, top: y - 0.8 * size, bottom: y + 0.12 * size };
 }
 
 /** The arrows that have not ended must be the messages that the world still has. */
-function problemsOfFlights({ trace }: Exchange, { arrows }: MessageScene): readonly string[] {
-  const drawn = arrows.filter(({ fate }) => fate === 'flying').map(({ sent, to }) => `${sent} to ${to}`);
+function problemsOfFlights({ trace }: Exchange, { draft }: Diagram): readonly string[] {
+  const drawn = [...draft.flights.values()]
+    .filter(({ row, end }) => row !== null && end === null)
+    .map(({ send, message }) => `${send.step} to ${message.to}`);
   const real = undelivered(trace.head.world)
     .filter(({ parcel }) => parcel.type === 'message')
     .map(({ cause, to }) => `${cause} to ${to}`);

@@ -141,7 +141,7 @@ describe.each(shipped)('the run of $id', ({ id, text, script, golden }) => {
 
   it('has rings that agree with its timers', () => expect(problemsOfRings(performance.trace, entry)).toEqual([]));
 
-  it('has a message diagram in which no labels overlap, and every arrow has one', async () =>
+  it('has a sequence diagram that keeps the rules of order, and its labels apart', async () =>
     expect(await problemsOfMessages(performance.trace, entry)).toEqual([]));
 
   it('changes states only along the arrows of its diagrams', () =>

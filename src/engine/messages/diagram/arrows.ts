@@ -1,4 +1,5 @@
 import type { Translate } from '../../i18n/translator';
+import { groupBy } from '../../kernel/group-by';
 import type { Arrival } from '../exchange-types';
 import type { ArrowRow, Flight, FlightEnd, LateRow, Track } from './rows';
 
@@ -32,25 +33,14 @@ export function arrowsIn(row: ArrowRow | LateRow, step: number): readonly Arrow[
     });
 }
 
-/** The groups are in the order of their first elements. */
-export function groupsOf<T>(list: readonly T[], keyOf: (element: T) => unknown): readonly (readonly [T, ...T[]])[] {
-  const groups = new Map<unknown, [T, ...T[]]>();
-  for (const element of list) {
-    const key = keyOf(element);
-    if (groups.has(key)) groups.get(key)?.push(element);
-    else groups.set(key, [element]);
-  }
-  return [...groups.values()];
-}
-
 /** "S1, S2 to S4; S3 to S4, lost". */
 export function routesText(arrows: readonly Arrow[], t: Translate): string {
-  const routes = groupsOf(arrows, ({ from, fate }) => `${from.index} ${fate}`).map((group) => ({
+  const routes = [...groupBy(arrows, ({ from, fate }) => `${from.index} ${fate}`).values()].map((group) => ({
     from: group[0].from.name,
     to: group.map(({ to }) => to.name),
     fate: group[0].fate,
   }));
-  return groupsOf(routes, ({ to, fate }) => `${to} ${fate}`)
+  return [...groupBy(routes, ({ to, fate }) => `${to} ${fate}`).values()]
     .map((group) => t('exchange.route', { ...group[0], from: group.map(({ from }) => from) }))
     .join('; ');
 }

@@ -1,7 +1,15 @@
 import { type Instant, milliseconds, type ProcessId, type StepIndex, stepIndex } from '../../kernel/ids';
 import type { Exchange, SentMessage } from '../exchange-types';
 import { lanePitch } from './lanes';
-import { type Flight, floatingPlace, type LayoutOptions, type Row, type RowPlace, type Track, type Wait } from './rows';
+import {
+  type Flight,
+  floatingPlace,
+  type LayoutOptions,
+  type Row,
+  type RowContent,
+  type Track,
+  type Wait,
+} from './rows';
 
 export interface DraftOptions extends LayoutOptions {
   /** Nobody watches it grow, so fixed rows may swap. */
@@ -44,8 +52,8 @@ export function emptyDraft({ trace: { setup } }: Exchange, options: DraftOptions
     setup.start === 'all' && setup.processes.some(({ id, waitsBeside }) => id === process && waitsBeside === undefined);
   const tracks = options.lanes.map(
     (lane, index): Track => ({
-      ...lane,
       index,
+      ...lane,
       lives: [{ step: -1, row: null, life: lane.processes.length > 1 || lane.processes.some(isUp) ? 'up' : 'down' }],
       last: null,
       lastStep: -1,
@@ -74,8 +82,9 @@ export function emptyDraft({ trace: { setup } }: Exchange, options: DraftOptions
 }
 
 /** A new row floats. */
-export function addRow<R extends Row>(draft: Draft, make: (place: RowPlace) => R): R {
-  const row = make(floatingPlace(draft.rows.length + draft.floating.size));
+export function addRow<R extends Row>(draft: Draft, content: RowContent<R>): R {
+  // A spread would give each row a hidden class of its own in V8, which slows down all that reads rows.
+  const row = Object.assign(content, floatingPlace(draft.rows.length + draft.floating.size)) as R;
   draft.floating.add(row);
   return row;
 }

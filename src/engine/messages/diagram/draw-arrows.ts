@@ -1,4 +1,5 @@
-import { type Arrow, arrowsIn, groupsOf, routesText } from './arrows';
+import { groupBy } from '../../kernel/group-by';
+import { type Arrow, arrowsIn, routesText } from './arrows';
 import { type Canvas, paintOf, wordsOf } from './canvas';
 import { turnOf } from './draw-bends';
 import { drawLabel } from './draw-label';
@@ -95,10 +96,10 @@ function drawShafts({ shapes, y }: Canvas, shafts: readonly Shaft[], paint: Pain
 
 /** Among several senders, only those whose message ends in this row have a filled dot. */
 function drawDots({ shapes, signs, y }: Canvas, arrows: readonly Arrow[], paint: Paint): void {
-  const senders = groupsOf(arrows, ({ from }) => from);
-  for (const sent of senders) {
+  const senders = groupBy(arrows, ({ from }) => from);
+  for (const sent of senders.values()) {
     const at = { x: sent[0].from.x, y };
-    const isAlone = senders.length === 1 && sent.some(({ fate }) => fate === 'later' || fate === 'needless');
+    const isAlone = senders.size === 1 && sent.some(({ fate }) => fate === 'later' || fate === 'needless');
     if (isAlone || sent.some(({ endsHere }) => endsHere)) shapes.push(dot(at, paint));
     else if (sent.every(({ fate }) => fate === 'needless')) shapes.push(dot(at, 'line'));
     else {
@@ -110,7 +111,7 @@ function drawDots({ shapes, signs, y }: Canvas, arrows: readonly Arrow[], paint:
 
 /** One tip for each side of each receiver. */
 function drawTips({ shapes, signs, y }: Canvas, arrows: readonly Arrow[], paint: Paint): void {
-  for (const group of groupsOf(arrows, ({ to, direction }) => (to.index + 1) * direction)) {
+  for (const group of groupBy(arrows, ({ to, direction }) => (to.index + 1) * direction).values()) {
     const [{ to, direction }] = group;
     const tip = (gap: number) => ({ x: to.x - direction * gap, y, direction });
     const fates = group.filter(({ endsHere }) => endsHere).map(({ fate }) => fate);
@@ -130,7 +131,7 @@ function drawTips({ shapes, signs, y }: Canvas, arrows: readonly Arrow[], paint:
 function drawCounts({ shapes, signs, y, draft }: Canvas, arrows: readonly Arrow[], paint: Paint): void {
   const ended = arrows.filter(({ endsHere }) => endsHere);
   const filled = new Set(ended.map(({ from }) => from));
-  for (const group of groupsOf(ended, ({ to }) => to)) {
+  for (const group of groupBy(ended, ({ to }) => to).values()) {
     const [{ to, direction }] = group;
     if (group.length >= filled.size - Number(filled.has(to))) continue;
     const offset = direction < 0 && draft.pitch < pitchForTwoCounts ? -10 : -21 * direction;

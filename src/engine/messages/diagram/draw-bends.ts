@@ -24,7 +24,8 @@ export function drawBends(context: DrawContext, rows: readonly Row[]): readonly 
     const { from, row, below, end } = flight;
     if (!end?.row || end.step > step) continue;
     const [x, y2] = [gutterOf(flight, draft.pitch), lineOf(end.row)];
-    const y1 = row ? lineOf(row) : bottomOf(below ?? undefined, draft.hasRoomToWrite) - 1;
+    const origin = row ?? (flight.startsInRow ? below : null);
+    const y1 = origin ? lineOf(origin) : bottomOf(below ?? undefined, draft.hasRoomToWrite) - 1;
     const [start, turn] = [
       `M${from.x} ${y1}L${x} ${y1 + 6}`,
       `V${y2 - radius}q0 ${radius} ${directionOf(flight) * radius} ${radius}`,

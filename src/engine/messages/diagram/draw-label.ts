@@ -24,7 +24,7 @@ export function drawLabel(canvas: Canvas, row: ArrowRow | LateRow, arrows: reado
     const x = keptInside(draft, towards.x > beside.x ? beside.x + laneGap : beside.x - laneGap - width, width);
     const box = { x, y: y - 5 - height, width, height };
     const step = stepIndex(Math.min(...arrows.map(({ flight }) => flight.send.step)));
-    canvas.targets.push({ ...box, kind: 'label', step, text: wordsOf(canvas, label), blankKey: label.fullText });
+    canvas.targets.push({ kind: 'label', ...box, step, text: wordsOf(canvas, label), blankKey: label.fullText });
     return box;
   };
   if (canvas.blanks?.has(label.fullText)) {

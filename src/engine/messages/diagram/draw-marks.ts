@@ -66,8 +66,8 @@ function drawBox(canvas: Canvas, { x, width, lines, marks }: MarkBox): void {
     ];
     const part = { ...box, x: left, width: right - left };
     canvas.targets.push({
-      ...part,
       kind: 'mark',
+      ...part,
       step,
       text: wordsOf(canvas, label),
       blankKey: isOutcome(kind) ? label.fullText : null,

@@ -43,7 +43,7 @@ function drawLane({ draft, step, top, bottom }: DrawContext, { x, lives }: Track
 
 function drawRow(context: DrawContext, { row, top, bottom }: PlacedRow): DrawnRow {
   const y = top + lineOffset(row, context.draft.hasRoomToWrite);
-  const canvas: Canvas = { ...context, y, shapes: [], targets: [], signs: new Set() };
+  const canvas: Canvas = { y, shapes: [], targets: [], signs: new Set(), ...context };
   const text = drawContent(canvas, row);
   const { shapes, targets, signs } = canvas;
   return { key: row.key, type: row.type, top, height: bottom - top, shapes, targets, signs: [...signs], text };

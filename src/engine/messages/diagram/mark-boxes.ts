@@ -4,7 +4,7 @@ import { blankSize } from './row-size';
 import { isOutcome, type PlacedMark } from './rows';
 import { sizes } from './shapes';
 
-type MarkForm = Pick<PlacedMark, 'lines' | 'width'>;
+export type MarkForm = Pick<PlacedMark, 'lines' | 'width'>;
 
 /** One mark, or a bar of equal marks on neighbouring lanes. */
 export interface MarkBox extends MarkForm {

@@ -42,8 +42,11 @@ export function occupy(draft: Draft, row: Row, track: Track, step: number = draf
   track.last = row;
   track.lastStep = step;
   for (const flight of track.folded) {
-    if (flight.send.step < step) track.folded.delete(flight);
-    else flight.below = row;
+    if (flight.send.step >= step) flight.below = row;
+    else {
+      track.folded.delete(flight);
+      flight.startsInRow = flight.below === row;
+    }
   }
 }
 

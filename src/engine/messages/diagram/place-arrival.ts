@@ -94,8 +94,7 @@ function bend(draft: Draft, flight: Flight, fate: Fate): void {
         canFollow(draft, other, origin) &&
         isFree(draft, other, to),
     ) ??
-    addRow<LateRow>(draft, (place) => ({
-      ...place,
+    addRow<LateRow>(draft, {
       type: 'late',
       send,
       label,
@@ -103,7 +102,7 @@ function bend(draft: Draft, flight: Flight, fate: Fate): void {
       labelLanes: [to, from],
       isLost,
       repeatsLabel: needsLabel(flight, draft.rows.length),
-    }));
+    });
   flight.gutter = freeGutter(draft, flight);
   row.flights.push(flight);
   origin?.bends.push(flight);

@@ -2,7 +2,7 @@ import { type Instant, milliseconds } from '../../kernel/ids';
 import type { Mark } from '../exchange-types';
 import { addRow, type Draft } from './draft';
 import { labelText } from './label-text';
-import { areApart, markBoxes, markForms } from './mark-boxes';
+import { areApart, type MarkForm, markBoxes, markForms } from './mark-boxes';
 import { canFollow, fix, fixAll, occupy, openRows } from './order';
 import { isAct, type MarkRow, type PlacedMark } from './rows';
 
@@ -24,23 +24,21 @@ export function placeMark(draft: Draft, mark: Mark, at: Instant): void {
   if (track === undefined) return;
   const isWall = kind === 'fault' || kind === 'repair';
   if (isWall) fixAll(draft);
-  const content = { step: draft.step, track, kind, label: labelText(says, draft.t) };
-  const forms = markForms(draft, content);
+  const label = labelText(says, draft.t);
+  const forms = markForms(draft, { label, kind });
+  const placed = ({ lines, width }: MarkForm): PlacedMark => ({ step: draft.step, track, kind, label, lines, width });
   const formIn = ({ lineCount, marks }: MarkRow): PlacedMark | undefined =>
-    forms
-      .map((form) => ({ ...content, ...form }))
-      .find((form) => form.lines.length <= lineCount && areApart(markBoxes(draft, [...marks, form])));
+    forms.map(placed).find((form) => form.lines.length <= lineCount && areApart(markBoxes(draft, [...marks, form])));
   const row =
     similarRows(draft, mark, at).find((each) => canFollow(draft, each, track.last) && formIn(each)) ??
-    addRow<MarkRow>(draft, (place) => ({
-      ...place,
+    addRow<MarkRow>(draft, {
       type: 'marks',
       at,
       first: mark,
       marks: [],
       lineCount: forms[0].lines.length,
-    }));
-  row.marks.push(formIn(row) ?? { ...content, ...forms[0] });
+    });
+  row.marks.push(formIn(row) ?? placed(forms[0]));
   occupy(draft, row, track);
   fix(draft, row);
   changeLife(draft, mark, row);

@@ -30,15 +30,14 @@ export function placeSend(draft: Draft, departure: Departure): void {
   const row =
     fitting.find((each) => receivers.every((to) => isFree(draft, each, to))) ??
     (hasMoved ? undefined : fitting.at(-1)) ??
-    addRow<ArrowRow>(draft, (place) => ({
-      ...place,
+    addRow<ArrowRow>(draft, {
       type: 'arrows',
       send,
       label,
       flights: [],
       former: [],
       labelLanes: labelLanes(from, receivers),
-    }));
+    });
   for (const flight of flights) addFlight(draft, row, flight);
   occupy(draft, row, from, send.step);
 }

@@ -5,7 +5,7 @@ import { fix, fixAll } from './order';
 import { placeArrival, showsArrival } from './place-arrival';
 import { changeLife, placeMark, showsMark } from './place-mark';
 import { type Departure, placeSend } from './place-send';
-import type { Flight, Row, RowPlace, WaitRow } from './rows';
+import type { Flight, Row, RowContent, WaitRow } from './rows';
 
 /** A cut can hold messages back for a whole run. Beyond this number, the oldest floating row is fixed. */
 const mostFloatingRows = 64;
@@ -47,9 +47,9 @@ export function skipStep(draft: Draft, step: ExchangeStep): void {
 }
 
 /** Adds a row across all lanes, below everything so far. */
-export function addDivider<R extends Row>(draft: Draft, make: (place: RowPlace) => R): R {
+export function addDivider<R extends Row>(draft: Draft, content: RowContent<R>): R {
   fixAll(draft);
-  const row = addRow(draft, make);
+  const row = addRow<R>(draft, content);
   fix(draft, row);
   touch(draft, row);
   draft.ceiling = row.position;
@@ -62,7 +62,7 @@ export function endWait(draft: Draft, at: Instant): void {
   draft.shownAt = at;
   draft.wait = noWait;
   if (wait.duration < draft.longWait) return;
-  const row = addDivider<WaitRow>(draft, (place) => ({ ...place, ...wait, type: 'wait' }));
+  const row = addDivider<WaitRow>(draft, { type: 'wait', ...wait });
   draft.wall = row.position;
   // A heartbeat that has only just left must not seem to have flown all that time.
   for (const { folded } of draft.tracks)
@@ -90,6 +90,7 @@ function depart(draft: Draft, { at, arrivals }: ExchangeStep, send: Send): Depar
       since: send.step,
       until: Number.POSITIVE_INFINITY,
       below: null,
+      startsInRow: false,
       hasMoved: false,
       gutter: 0,
       end: null,

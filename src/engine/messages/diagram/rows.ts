@@ -24,6 +24,8 @@ export interface RowPlace {
   readonly bends: Flight[];
 }
 
+export type RowContent<R extends Row> = Omit<R, keyof RowPlace>;
+
 export interface MessageRow extends RowPlace {
   readonly send: Send;
   readonly label: LabelText;
@@ -89,8 +91,9 @@ export interface Flight {
   row: ArrowRow | null;
   since: number;
   until: number;
-  /** Without a dot, it starts just below this row. */
+  /** Without a dot, it starts just below this row, or in it if its sender has done more there since. */
   below: Row | null;
+  startsInRow: boolean;
   /** It has left the row of the answers that are equal to it. */
   readonly hasMoved: boolean;
   /** Bends beside one lane keep apart by this number. */

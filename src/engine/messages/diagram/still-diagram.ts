@@ -37,7 +37,7 @@ export function* stillDiagramInParts(
     const [heading] = ahead;
     if (heading !== undefined && heading.step <= step.index && showsStep(draft, step)) {
       endWait(draft, step.at);
-      addDivider<HeadingRow>(draft, (place) => ({ ...place, type: 'heading', text: heading.text }));
+      addDivider<HeadingRow>(draft, { type: 'heading', text: heading.text });
       ahead.shift();
     }
     placeStep(draft, step);

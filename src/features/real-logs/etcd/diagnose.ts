@@ -1,6 +1,7 @@
+import { groupBy } from '../../../engine/kernel/group-by';
 import { type Account, type Finding, known } from '../model/account';
 import { type Series, wordingOf } from '../model/alarm-rules';
-import { groupBy, linesOf } from '../model/log';
+import { linesOf } from '../model/log';
 import { lookupAtDial, lookupAtStart, noRoute } from './alarms';
 import type { Lines } from './lines';
 import { membersOf } from './members';

@@ -1,6 +1,7 @@
+import { groupBy } from '../../../engine/kernel/group-by';
 import type { Facts } from '../../../engine/kernel/protocol';
 import { type Finding, known, type Reign, type Said } from '../model/account';
-import { distinct, groupBy, linesOf, majorityOf } from '../model/log';
+import { distinct, linesOf, majorityOf } from '../model/log';
 import { spanText } from '../model/sentences';
 import { isNamed, mixed } from '../model/system';
 import type { Lines, Seen } from './lines';

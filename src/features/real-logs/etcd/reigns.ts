@@ -1,5 +1,6 @@
+import { groupBy } from '../../../engine/kernel/group-by';
 import { known, type Reign } from '../model/account';
-import { distinct, groupBy, linesOf } from '../model/log';
+import { distinct, linesOf } from '../model/log';
 import { endingOf, type Leadership } from './ending';
 import type { Lines, Seen } from './lines';
 import type { Members } from './members';

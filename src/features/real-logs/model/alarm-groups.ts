@@ -1,9 +1,10 @@
 import type { Sentence } from '../../../engine/kernel/describe';
+import { groupBy } from '../../../engine/kernel/group-by';
 import { type Account, becomes, known, type Moment, type Reign, type Said } from './account';
 import { type Level, levels, type Series } from './alarm-rules';
 import { dateAndTime } from './calendar';
 import { logLimits } from './limits';
-import { distinct, groupBy, type Log } from './log';
+import { distinct, type Log } from './log';
 import { shared } from './sentences';
 import type { Fact } from './system';
 

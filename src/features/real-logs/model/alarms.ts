@@ -1,6 +1,7 @@
+import { groupBy } from '../../../engine/kernel/group-by';
 import { type Account, explainsAbsence } from './account';
 import { type AlarmRules, failedExit, type Series, wordingOf } from './alarm-rules';
-import { groupBy, type Log } from './log';
+import type { Log } from './log';
 import type { Fact, Quote } from './system';
 
 /** Lines this close together are about the same thing. */

@@ -1,5 +1,6 @@
+import { groupBy } from '../../../engine/kernel/group-by';
 import { logLimits } from './limits';
-import { groupBy, linesOf } from './log';
+import { linesOf } from './log';
 import type { Event } from './system';
 
 /** One end of a message. For the sender, `event` is the earliest line after which it can have left. */

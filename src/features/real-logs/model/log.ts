@@ -1,3 +1,4 @@
+import { groupBy } from '../../../engine/kernel/group-by';
 import { logLimits } from './limits';
 import { type Event, type Fact, isNamed } from './system';
 
@@ -31,17 +32,6 @@ export function logOf<F extends Fact>(unsorted: readonly Event<F>[]): Log<F> {
     of: (id, from, to) => within(byServer.get(id) ?? [], from, to),
     endOf: (id) => ends.get(id) ?? -Infinity,
   };
-}
-
-export function groupBy<T, K>(items: readonly T[], keyOf: (item: T) => K): Map<K, T[]> {
-  const groups = new Map<K, T[]>();
-  for (const item of items) {
-    const key = keyOf(item);
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [item]);
-    else group.push(item);
-  }
-  return groups;
 }
 
 /** How many items pass a test, if those come first in their list. */

@@ -1,3 +1,4 @@
+import { groupBy } from '../../../engine/kernel/group-by';
 import {
   type Account,
   type Finding,
@@ -15,7 +16,7 @@ import type { Clock } from './clocks';
 import { withoutGaps } from './gaps';
 import { type History, historyOf, type Outage, outagesOf } from './history';
 import { logLimits } from './limits';
-import { groupBy, type Log } from './log';
+import type { Log } from './log';
 import { sayerOf, shared, spanText } from './sentences';
 import type { Fact, Quote, System } from './system';
 

@@ -1,6 +1,6 @@
+import { groupBy } from '../../../engine/kernel/group-by';
 import type { Account, Finding } from '../model/account';
 import { type Series, wordingOf } from '../model/alarm-rules';
-import { groupBy } from '../model/log';
 import { isNamed, mixed } from '../model/system';
 import { adminFailure, leaderDial, refusedClient } from './alarms';
 import { finding } from './findings';

@@ -1,8 +1,9 @@
+import { groupBy } from '../../../engine/kernel/group-by';
 import type { Facts } from '../../../engine/kernel/protocol';
 import type { Proof } from '../../../engine/kernel/story';
 import { type Finding, known, type Said } from '../model/account';
 import type { Series } from '../model/alarm-rules';
-import { distinct, groupBy, linesOf } from '../model/log';
+import { distinct, linesOf } from '../model/log';
 import { spanText } from '../model/sentences';
 import { isNamed, mixed } from '../model/system';
 import type { Lines, Seen } from './lines';

@@ -1,6 +1,7 @@
+import { groupBy } from '../../../engine/kernel/group-by';
 import type { Search, Server } from '../model/account';
 import { type Attempt, searchesIn } from '../model/gaps';
-import { distinct, groupBy } from '../model/log';
+import { distinct } from '../model/log';
 import type { Lines, Seen } from './lines';
 import { nameOf } from './say';
 import { twinsOf } from './twins';

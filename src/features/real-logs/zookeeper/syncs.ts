@@ -1,5 +1,6 @@
+import { groupBy } from '../../../engine/kernel/group-by';
 import type { Position, Sync } from '../model/account';
-import { groupBy, linesOf, reignAt } from '../model/log';
+import { linesOf, reignAt } from '../model/log';
 import { isNamed } from '../model/system';
 import { comparePositions } from './election';
 import type { Lines, Seen } from './lines';

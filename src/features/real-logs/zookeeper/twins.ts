@@ -1,4 +1,4 @@
-import { groupBy } from '../model/log';
+import { groupBy } from '../../../engine/kernel/group-by';
 import type { Lines, Seen } from './lines';
 
 /** A line each of two logs with one id, of which the first begins while the other goes on. A copy of a log is no second server. */

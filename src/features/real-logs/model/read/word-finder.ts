@@ -1,4 +1,4 @@
-import { groupBy } from '../log';
+import { groupBy } from '../../../../engine/kernel/group-by';
 
 const gram = 3;
 
