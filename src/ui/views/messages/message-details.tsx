@@ -3,7 +3,7 @@ import type { Translate } from '../../../engine/i18n/translator';
 import { useWords } from '../../../engine/i18n/use-words';
 import type { ProcessId } from '../../../engine/kernel/ids';
 import { nameIn } from '../../../engine/kernel/world';
-import { boxText } from '../../../engine/messages/box-text';
+import { labelText } from '../../../engine/messages/diagram/label-text';
 import type { Exchange, Send } from '../../../engine/messages/exchange-types';
 import { fieldsOfMessage } from '../../../engine/story/message-fields';
 import { usePlayer } from '../../../state/player/use-player';
@@ -30,7 +30,7 @@ export function MessageDetails({ exchange, picked, close }: MessageDetailsProps)
       </Button>
       {message && (
         <>
-          <strong>{boxText(message.send.label, t).fullText}</strong>
+          <strong>{labelText(message.send.label, t).fullText}</strong>
           <p>
             {t('exchange.route', {
               from: nameOf(message.send.from),
@@ -51,7 +51,7 @@ export function MessageDetails({ exchange, picked, close }: MessageDetailsProps)
         {[
           t('messages.step', { step: picked.step + 1 }),
           ...(exchange.steps[picked.step]?.marks ?? []).map(
-            ({ process, says }) => `${nameOf(process)} ${boxText(says, t).fullText}`,
+            ({ process, says }) => `${nameOf(process)} ${labelText(says, t).fullText}`,
           ),
         ].join(' · ')}
       </p>
@@ -76,7 +76,7 @@ function messageOf({ steps }: Exchange, { step, kind, text, arrow }: Picked, t: 
       to: [arrival.message.to],
       fate: arrival.fate === 'needless' ? 'ignored' : arrival.fate,
     };
-  const send = sends.find((each) => boxText(each.label, t).fullText === text) ?? sends[0];
+  const send = sends.find((each) => labelText(each.label, t).fullText === text) ?? sends[0];
   const messages = send?.messages ?? [];
   return send && messages[0] && { send, content: messages[0].content, to: messages.map(({ to }) => to), fate: 'sent' };
 }
