@@ -59,8 +59,11 @@ export const annotator: Annotator<AtomicCommit> = annotatorOf(portrait, {
 function moreFacts({ name, facts }: DeedWithFacts, { trace }: Context): Facts {
   const { config } = trace.setup;
   if (name === 'all-voted-yes') return { isUnanimous: facts.yes === facts.of };
+  if (name !== 'asks-decision') return {};
   // In two-phase commit, the other participants can be in doubt too. Only the coordinator can always end it.
-  return name === 'asks-decision' ? { missing: isTwoPhase(config) ? [config.coordinator] : (facts.asked ?? []) } : {};
+  const missing = isTwoPhase(config) ? [config.coordinator] : (facts.asked ?? []);
+  // With its number, each attempt would be news, and none would fold as a retry.
+  return { missing, attempt: null };
 }
 
 const decisionMark = (id: string, values: Facts): LaneMark => ({

@@ -24,3 +24,9 @@ it('does not fold the timeout at which a backup decides, as if it repeated an ea
   );
   expect(lane('P3')).toContain('STATE-REQUEST | timeout | logs abort');
 });
+
+it('folds the retries of a participant in doubt', async () => {
+  const setup = '---\nprotocol: two-phase-commit\n---';
+  const { lane } = await annotated(`${setup}\nrun settled\nC transfer 10\nrun voted\ncrash C\nrun 5s`);
+  expect(lane('P1').match(/in doubt/g)).toHaveLength(1);
+});
