@@ -78,7 +78,10 @@ it('asks for a range in place of a long diagram', async () => {
   const player = clusterOf('servers: 3', 'run 1000s');
   changeLaneChoice(currentTrace(player.getState()).setup, { showsAll: true });
   const html = await reportText(player, 'html');
-  expect([html.includes('<svg'), /<p role="note">Steps 1 to/.test(html)]).toEqual([false, true]);
+  expect([html.includes('<svg'), /<p role="note">The diagram of steps 1 to .* Choose fewer steps/.test(html)]).toEqual([
+    false,
+    true,
+  ]);
 });
 
 it('the command writes HTML in the language of the reader, without what to do on the page', async () => {

@@ -115,7 +115,7 @@ describe('a report', () => {
 
   it('begins a range with the state before it', async () => {
     const report = await shipped('cell-c3a', '--steps', '23..25', '--every-step');
-    expect(report).toMatch(/Steps 23 to 25 of 48\.\n\n\| after step 22 .*\n.*\n\| C \| dead \| commit \|/);
+    expect(report).toMatch(/Steps 23 to 25 of 48\.\n\n\| before step 23 .*\n.*\n\| C \| dead \| commit \|/);
     expect(stepRowsOf(report).map(([step]) => step)).toEqual(['23', '24', '25']);
     expect(report.match(/^## .*/gm)).toEqual(['## C dies', '## Invariants', '## Scenario']);
   });

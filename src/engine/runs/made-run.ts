@@ -38,8 +38,6 @@ export interface Note {
   readonly text: Texts;
   /** What it points at. By default, the same as the claim that it replaces. */
   readonly about?: readonly Subject[];
-  /** As for a claim. */
-  readonly isKey?: boolean;
 }
 
 /** Turns the run of a file into a run for the player. Its scenario has a setup and no commands. */

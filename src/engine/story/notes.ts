@@ -10,7 +10,6 @@ export interface SaidNote {
   readonly step: StepIndex;
   readonly text: string;
   readonly about?: readonly Subject[];
-  readonly isKey?: boolean;
 }
 
 /** Says the notes of a scenario instead of the claims at the same moment. A note lasts until the next claim. */

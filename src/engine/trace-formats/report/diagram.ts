@@ -9,6 +9,9 @@ import { chaptersWithin } from './chapters-within';
 import { paper } from './paper';
 import type { ReportedRun } from './reported-run';
 
+/** Paper shrinks the diagram, so that a whole election fits below its summary. Labels then have about 8 pt. */
+const scale = 0.8;
+
 /** The pages of the sequence diagram. If it is too long, a request for a range takes its place. */
 export function* diagramOf(run: ReportedRun, options: WriteOptions, firstHeight: number): Blocks {
   const { trace, entry, words } = run;
@@ -23,13 +26,13 @@ export function* diagramOf(run: ReportedRun, options: WriteOptions, firstHeight:
       showsAll: laneChoice.showsAll,
       families: entry.portrait.families,
       t: words,
-      width: paper.width,
+      width: paper.width / scale,
       from,
       to,
       chapters,
     }),
   );
-  const pages = figurePages(figure, { firstHeight, height: paper.height });
+  const pages = figurePages(figure, { firstHeight: firstHeight / scale, height: paper.height / scale });
   if (pages === 'tooLong')
     yield { type: 'warning', text: words('messages.figure.tooLong', { from: from + 1, to: to + 1, most: mostRows }) };
   else if (pages !== 'noMessages') for (const svg of pages) yield { type: 'figure', svg };

@@ -32,7 +32,7 @@ export function* opening(run: ReportedRun, title: string, { from, to }: StepRang
   yield paragraph(joined([start.charAt(0).toUpperCase() + start.slice(1), isWhole ? '' : part]));
   const rulesOff = rulesOffText({ portrait: entry.portrait, setup }, words);
   if (rulesOff !== '') yield { type: 'warning', text: rulesOff };
-  yield* from === 0 ? disks : stateTable(run, world, words('export.report.after', { step: String(from) }));
+  yield* from === 0 ? disks : stateTable(run, world, words('export.report.before', { step: String(from + 1) }));
 }
 
 export function titleOf({ trace, entry, words }: ReportedRun, given: string): Extract<Block, { type: 'title' }> {

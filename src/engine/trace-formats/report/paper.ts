@@ -32,7 +32,7 @@ export const reportStyles = `
 
 /** The height that these blocks leave on their last page. It errs low, or a diagram would move to the next page. */
 export const roomAfter = (blocks: readonly Block[]): number =>
-  paper.height - (blocks.reduce((sum, block) => sum + heightOf(block), 16) % paper.height);
+  paper.height - (blocks.reduce((sum, block) => sum + heightOf(block), 4) % paper.height);
 
 function heightOf(block: Block): number {
   switch (block.type) {

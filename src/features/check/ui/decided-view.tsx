@@ -159,7 +159,7 @@ function Otherwise({ entry, other, decision, isMain = false, checker }: Otherwis
     if (!decision?.step)
       return play({ found: { ...replayOf(entry, run), goal: {} }, title: t(id), isAlone: true, origin });
     play({ found: otherRun(entry, decision, run, t), title: t(id), origin });
-    stopWithNote(first, stepIndex(decision.step - 1), t(said('parting', { outcome: decision.outcome })), true);
+    stopWithNote(first, stepIndex(decision.step - 1), t(said('parting', { outcome: decision.outcome })));
   };
   return <Action id={isMain ? 'check.decided.next' : id} {...{ act, isMain }} />;
 }
@@ -238,7 +238,7 @@ function Moment({ decision, subject, trace, checker }: MomentProps): JSX.Element
     navigate(playRoute, { origin: { ...decisionAsOrigin(where), point: decision.known } });
     const { says = '', because } = rows.find(({ kind }) => kind === 'act') ?? {};
     if (other !== null) stopWithNote(player, stepIndex(step - 1), t(said('still', { outcome: other.outcome })));
-    stopWithNote(player, step, `${t(says)} ${t(because ?? onlySentence(decision, trace))}`.trim(), true);
+    stopWithNote(player, step, `${t(says)} ${t(because ?? onlySentence(decision, trace))}`.trim());
     // A clicker only goes forward, so a talk begins one step earlier.
     if (isPresenting && other !== null && step <= sharedSteps(player.getState()))
       player.getState().stopAt(instantOf(trace, stepIndex(step - 1)));
@@ -283,9 +283,9 @@ function Moment({ decision, subject, trace, checker }: MomentProps): JSX.Element
 }
 
 /** The story may have no sentence for this step. A note replaces the older one, but only the steps of a scenario can have notes. */
-function stopWithNote(player: PlayerStore, step: StepIndex, text: string, isKey = false): void {
+function stopWithNote(player: PlayerStore, step: StepIndex, text: string): void {
   const state = player.getState();
-  const note = { at: instantOf(currentTrace(state), step), step, text: { en: text }, isKey };
+  const note = { at: instantOf(currentTrace(state), step), step, text: { en: text } };
   state.stopAt(note.at);
   if (step > sharedSteps(state)) return state.tell({ kind: 'info', id: 'story.plain', values: { text } });
   const others = state.notes.filter((each) => each.step !== step);
