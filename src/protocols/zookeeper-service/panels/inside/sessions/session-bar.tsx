@@ -52,6 +52,7 @@ export function SessionBar({ row, axis: { xOf }, canvas, y, now, epoch }: Sessio
         anchor="end"
         isBold
       />
+      {canvas.isNarrow && <Panel x={remarkAt.x} y={y + 12} width={textWidth(remark, size)} height={16} radius={3} />}
       <Label {...remarkAt} text={remark} size={size} colour={colours.dim} />
       {row.hasChanged && <Ring {...bar} />}
     </>

@@ -22,6 +22,8 @@ export interface Axis {
   readonly hidden: readonly string[];
 }
 
+const mostSlots = 30;
+
 /** As many learners as fit, with min, max and their zxids. Any room that is left goes to the neighbours of these. */
 export function axisOf(data: CatchUp, fits: (axis: Axis) => boolean): Axis {
   const bare = (rows: readonly LearnerRow[], hidden: readonly LearnerRow[]): Axis => ({
@@ -37,7 +39,7 @@ export function axisOf(data: CatchUp, fits: (axis: Axis) => boolean): Axis {
   }
   for (;;) {
     const wider = withNeighbours(data, axis, fits);
-    if (wider === axis) return axis;
+    if (wider === axis || wider.slots.length > mostSlots) return wider;
     axis = wider;
   }
 }
