@@ -1,7 +1,10 @@
-import { type JSX, type ReactNode, useMemo, useReducer } from 'react';
+import { type JSX, type ReactNode, useEffect, useMemo, useReducer } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import type { ProtocolEntry } from '../../../engine/kernel/entry';
+import { actorOf } from '../../../engine/kernel/run';
+import { last } from '../../../engine/kernel/vector';
 import type { AnyTrace } from '../../../engine/runs/any-trace';
+import { currentState } from '../../../state/page/current-run';
 import { PageProvider } from '../../../state/page/use-page';
 import { Button } from '../../../ui/controls';
 import { useScene } from '../../../ui/layout/use-story';
@@ -59,7 +62,7 @@ export function Answered({ exercise, given, children }: AnsweredProps): JSX.Elem
           <Proof
             {...{ entry, trace, steps, asked, remark, turn }}
             view={exercise.view}
-            replayed={own ?? exercise.replayed}
+            replayed={own ? undefined : exercise.replayed}
             prompt={first}
             title={say(exercise.title)}
           />
@@ -122,8 +125,16 @@ function YourAnswer({ prompt, mine }: Mine): JSX.Element | null {
 const seconds = 7;
 
 function Proof(props: ProofProps): JSX.Element {
+  const { entry, replayed, trace, steps } = props;
+  const page = usePlayed(entry, replayed ?? trace, steps, seconds);
+  // A sheet may have room for only some processes. The answer is about the one at which the replay ends.
+  useEffect(() => {
+    const step = replayed && last(replayed.steps);
+    const id = step ? actorOf(step) : null;
+    if (id !== null) currentState(page).select({ type: 'process', id });
+  }, [page, replayed]);
   return (
-    <PageProvider page={usePlayed(props.entry, props.replayed ?? props.trace, props.steps, seconds)}>
+    <PageProvider page={page}>
       <Playing {...props} />
     </PageProvider>
   );
