@@ -173,7 +173,7 @@ test('a click or a key makes a label a blank, and the solution is a second file'
     expect([exam, solution].map((file) => file.text.includes(text))).toEqual([false, true]);
 
   await page.getByTestId('export-blank-none').click();
-  await expect(preview).toContainText('Kill the leader');
+  await expect(preview).toContainText('Why five servers');
   await page.getByTestId('export-blank-all').click();
   await expect(preview.getByRole('option', { selected: false })).toHaveCount(0);
   expect((await saved(page, 'svg')).text).not.toContain('UPTODATE');

@@ -144,6 +144,22 @@ describe('an exam', () => {
     expect(textsIn(commit)).toContain('crash');
   });
 
+  test('has no blank for a message that only repeats its request', async () => {
+    const state = shipped('service-without-reads-wait-for-writes');
+    const sets = async (blanks) => textsIn(await drawn(state, { blanks })).filter((text) => /^set \/\S+ /.test(text));
+    expect((await sets([])).length).toBeGreaterThan(1);
+    expect(await sets('all')).toEqual(await sets([]));
+  });
+
+  test('counts only the chapters that it draws', async () => {
+    const svg = await drawn(shipped('paxos-must-propose'), { blanks: 'all' });
+    expect(
+      textsIn(svg)
+        .join()
+        .match(/Part \d/g),
+    ).toEqual(['Part 1', 'Part 2']);
+  });
+
   test('tells nothing in its title, its chapters or its rules', async () => {
     const svg = await drawn(crashed, { blanks: 'all' });
     for (const text of ['A &amp;', ...chapters.map(({ title }) => t(title))]) expect(svg).not.toContain(text);

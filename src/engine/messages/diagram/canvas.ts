@@ -31,11 +31,16 @@ export function wordsOf({ blanks, isSolution }: DrawContext, { fullText }: Label
 }
 
 /** A numbered box, which is empty unless it is the solution. */
-export function drawBlank({ shapes, blanks, isSolution }: Canvas, box: Rectangle, label: LabelText): void {
+export function drawBlank(
+  { shapes, blanks, isSolution }: Canvas,
+  box: Rectangle,
+  label: LabelText,
+  fill: Paint = 'background',
+): void {
   const size = sizes.smallFontSize;
   const look = { type: 'text', y: box.y + box.height / 2 + 4, size, anchor: 'start', isBold: true } as const;
   shapes.push(
-    { type: 'box', ...box, radius: 2, fill: 'background', stroke: 'ink', strokeWidth: 0.8 },
+    { type: 'box', ...box, radius: 2, fill, stroke: 'ink', strokeWidth: 0.8 },
     { ...look, x: box.x + 3, text: String(blanks?.get(label.fullText)), fill: 'dim' },
   );
   if (!isSolution) return;

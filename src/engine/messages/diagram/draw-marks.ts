@@ -78,7 +78,7 @@ function drawBox(canvas: Canvas, { x, width, lines, marks }: MarkBox): void {
       shapes.push({ type: 'box', x: track.x - 3, y: box.y - 2.5, width: 6, height: height + 5, fill: 'ink' });
   }
   if (canvas.blanks?.has(label.fullText)) {
-    drawBlank(canvas, box, label);
+    drawBlank(canvas, box, label, 'shade');
     return;
   }
   const look = looks[kind];

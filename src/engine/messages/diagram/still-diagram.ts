@@ -11,9 +11,15 @@ export interface StillOptions {
   readonly from: number;
   readonly to: number;
   /** In the order of their steps. One with no step to show below it is left out. */
-  readonly headings?: readonly { readonly step: number; readonly text: string }[];
+  readonly headings?: readonly Heading[];
   /** Each label has the room of a blank, so an exam and its solution have the same rows. */
   readonly hasRoomToWrite?: boolean;
+}
+
+export interface Heading {
+  readonly step: number;
+  /** A function gets the number of the heading among those that are drawn. */
+  readonly text: string | ((number: number) => string);
 }
 
 const stepsInPart = 1000;
@@ -26,6 +32,7 @@ export function* stillDiagramInParts(
 ): Generator<void, Diagram> {
   const draft = emptyDraft(exchange, { ...options, isStill: true, hasRoomToWrite });
   const ahead = [...headings];
+  let headingCount = 0;
   for (const step of exchange.steps.slice(0, Math.min(exchange.length, to + 1))) {
     if (step.index % stepsInPart === 0) yield;
     draft.step = step.index;
@@ -37,7 +44,9 @@ export function* stillDiagramInParts(
     const [heading] = ahead;
     if (heading !== undefined && heading.step <= step.index && showsStep(draft, step)) {
       endWait(draft, step.at);
-      addDivider<HeadingRow>(draft, { type: 'heading', text: heading.text });
+      headingCount += 1;
+      const text = typeof heading.text === 'string' ? heading.text : heading.text(headingCount);
+      addDivider<HeadingRow>(draft, { type: 'heading', text });
       ahead.shift();
     }
     placeStep(draft, step);

@@ -3,7 +3,7 @@ import type { Sentence } from '../../kernel/describe';
 import type { Diagram } from '../diagram/diagram';
 import type { DrawnRow } from '../diagram/drawing';
 import { evenColumns, type LaneMembers } from '../diagram/lanes';
-import { stillDiagramInParts } from '../diagram/still-diagram';
+import { type Heading, stillDiagramInParts } from '../diagram/still-diagram';
 import type { Exchange } from '../exchange-types';
 
 /** Positions of steps, including both ends. */
@@ -56,15 +56,15 @@ export function finish<T>(work: Iterator<unknown, T>): T {
 
 export const isEvent = ({ type }: DrawnRow): boolean => type !== 'heading' && type !== 'wait';
 
-function headingsOf({ chapters = [], isExam, t, ...range }: FigureOptions): readonly { step: number; text: string }[] {
+function headingsOf({ chapters = [], isExam, t, ...range }: FigureOptions): readonly Heading[] {
   return chapters
     .map(({ title, from, to }) => ({ title, from: Math.max(from, range.from), to: Math.min(to, range.to) }))
     .filter(({ from, to }) => from <= to)
-    .map(({ title, from, to }, i) => {
-      const name = isExam || title === null ? t('messages.figure.part', { number: i + 1 }) : t(title);
-      return {
-        step: from,
-        text: t('messages.figure.chapter', { name, from: from + 1, to: to + 1, count: to - from + 1 }),
-      };
-    });
+    .map(({ title, from, to }) => ({
+      step: from,
+      text: (number: number): string => {
+        const name = isExam || title === null ? t('messages.figure.part', { number }) : t(title);
+        return t('messages.figure.chapter', { name, from: from + 1, to: to + 1, count: to - from + 1 });
+      },
+    }));
 }

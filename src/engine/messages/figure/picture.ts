@@ -44,19 +44,15 @@ export const pictureWidth = (lanes: readonly LaneMembers[]): number => 64 * Math
 export function* pictureInParts(figure: Figure, options: PictureOptions): Generator<void, Picture> {
   const { diagram, families, t, isExam } = figure;
   const { blanks = [], isSolution = false } = options;
-  const keys = new Set<string>();
-  for (const { rows } of isExam ? drawInParts(figure, { families }) : []) {
-    for (const { blankKey } of labelsIn(rows)) if (blanks === 'all' || blanks.includes(blankKey)) keys.add(blankKey);
-    yield;
-  }
-  const look = isExam
-    ? { families, isSolution, blanks: new Map([...keys].map((key, i) => [key, i + 1])) }
-    : { families };
+  const keys = yield* blankKeysOf(figure);
+  const chosen = blanks === 'all' ? keys : new Set(blanks);
+  const numbers = new Map([...keys].filter((key) => chosen.has(key)).map((key, i) => [key, i + 1]));
+  const look = { families, isSolution, blanks: numbers };
   const labels: Label[] = [];
   const used = new Set<Sign>();
   let isEmpty = true;
   for (const { rows } of drawInParts(figure, look)) {
-    labels.push(...labelsIn(rows));
+    labels.push(...labelsIn(rows).filter(({ blankKey }) => keys.has(blankKey)));
     for (const sign of rows.flatMap(({ signs }) => signs)) used.add(sign);
     isEmpty &&= !rows.some(isEvent);
     yield;
@@ -68,6 +64,19 @@ export function* pictureInParts(figure: Figure, options: PictureOptions): Genera
   const warning = rulesOff !== '' && isExam && !isSolution ? t('messages.figure.changedRules') : rulesOff;
   const head = drawHead(title, warning, diagram.width);
   return { figure, title, head, key: drawKey(used, diagram.width, t), look, labels, isEmpty };
+}
+
+/** In reading order. An exam gives the requests, so a message with the same words cannot be a blank. */
+function* blankKeysOf(figure: Figure): Generator<void, ReadonlySet<string>> {
+  const texts = new Map<string, string>();
+  const given = new Set<string>();
+  for (const { rows } of drawInParts(figure, { families: figure.families })) {
+    for (const { blankKey, text } of labelsIn(rows)) texts.set(blankKey, text);
+    for (const { kind, blankKey, text } of rows.flatMap(({ targets }) => targets))
+      if (kind === 'mark' && blankKey === null) given.add(text);
+    yield;
+  }
+  return new Set([...texts].filter(([, text]) => !given.has(text)).map(([key]) => key));
 }
 
 const partHeight = 100 * sizes.rowHeight;
