@@ -81,7 +81,7 @@ test('a stop shows its messages from the first to the last, read and presented',
       await page.keyboard.press('End');
     }
     const boxes = page.getByTestId(place).getByTestId('message-rows').locator('[data-row]');
-    await expect(boxes.first()).toContainText('logs commit');
+    await expect(boxes).toContainText(['logs commit', 'COMMIT', 'ACK']);
     for (const box of [boxes.first(), boxes.last()]) await expect(box).toBeInViewport({ ratio: 0.99 });
   }
 });

@@ -24,7 +24,7 @@ const stops = new Map(
 const rooms = {
   slide: { width: 1170, height: 477, zoom: 2 },
   question: { width: 750, height: 477, zoom: 2 },
-  reader: { width: 585, height: 375, zoom: 1 },
+  reader: { width: 585, height: 375, zoom: 1.02 },
   phone: { width: 338, height: 300, zoom: 1 },
 };
 
@@ -34,7 +34,7 @@ async function pictureOf(id, room, stretch = stretchOf(stops.get(id), true), lan
   const exchange = exchangeOf(trace, entry.portrait, await entry.annotator());
   const columns = columnsIn(room.width / room.zoom, chooseLanes(exchange, to), null);
   const layout = layOut(exchange, { ...columns, showsAll: false, t: createTranslator(language) });
-  const span = rowsOfStretch(exchange, layout, stretch);
+  const span = rowsOfStretch(exchange, layout, stretch, room.height / room.zoom - choicesHeight);
   const above = choicesHeight * room.zoom;
   const zoom = zoomToFit(span, room.height - above, room.zoom);
   return {
@@ -77,7 +77,15 @@ it.each([
   ['path-of-a-write/acks', 'PROPOSAL', 4],
   ['path-of-a-write/observer', 'INFORM', 1],
 ])('%s shows how %s arrives %i times', async (id, label, count) => {
-  const targets = (await pictureOf(id, rooms.phone)).rows.flatMap((row) => row.targets);
+  const targets = (await pictureOf(id, rooms.slide)).rows.flatMap((row) => row.targets);
   const arrived = targets.filter(({ text, arrow }) => text.startsWith(label) && arrow && arrow.fate !== 'flying');
   expect(new Set(arrived.map(({ step }) => step)).size).toBe(count);
+});
+
+it.each([
+  ['path-of-a-write/commit', /REQUEST.*PROPOSAL.*ACK.*COMMIT/],
+  ['choosing-one-value/ask-first', /Accepted 1: x.*crash.*Prepare 2/],
+  ['choosing-one-value/all-of-paxos', /Prepare.*Promise.*Accept.*learns/],
+])('%s also shows the earlier rows that its text speaks of', async (id, rows) => {
+  expect((await pictureOf(id, rooms.phone)).rows.map(({ text }) => text).join()).toMatch(rows);
 });

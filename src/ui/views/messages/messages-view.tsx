@@ -1,11 +1,12 @@
 import { type CSSProperties, type JSX, useRef } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
-import { chooseLanes, sharedLaneAt } from '../../../engine/messages/choose-lanes';
+import { chooseLanes, sharedLaneAt, usualChoice } from '../../../engine/messages/choose-lanes';
 import { sizes } from '../../../engine/messages/diagram/shapes';
 import { stepAt } from '../../../engine/runs/timeline';
 import { useThrottledPlayer } from '../../../state/player/use-player';
 import type { ViewProps } from '../../layout/box';
 import { type Room, useRoom } from '../../layout/use-room';
+import { useStoryMeasures } from '../../layout/use-story';
 import { useLeastText } from '../use-least-text';
 import { Choices, choicesHeight, choicesWidth, type Offer } from './choices';
 import { columnsIn, placeAmongNames, scrollBar } from './columns';
@@ -16,11 +17,15 @@ import { useCardPlaces } from './use-card-places';
 import { useArrowStops, useExchange, useMessageLayout } from './use-message-layout';
 import './messages.css';
 
+/** A stop has few rows, so beside a text it can be enlarged. */
+const zoomOfStop = 1.3;
+
 /** A sequence diagram: a column for each process, and a row for each message. */
 export function MessagesView(props: ViewProps): JSX.Element {
   const frame = useRef<HTMLDivElement>(null);
   const room = useRoom(frame);
-  const textSize = sizes.fontSize * Math.max(1, useLeastText(props.box) / sizes.smallFontSize);
+  const usualZoom = useStoryMeasures().kind !== 'phone' && props.stretch ? zoomOfStop : 1;
+  const textSize = sizes.fontSize * Math.max(usualZoom, useLeastText(props.box) / sizes.smallFontSize);
   return (
     <div
       ref={frame}
@@ -52,11 +57,14 @@ function MessagesInRoom({ box, isFull, stretch, room }: ViewProps & { readonly r
   };
   // A stop can shrink, and its names then move.
   const left = stretch ? null : placeAmongNames(columns, choicesWidth(offer, t));
-  const height = room.height / zoom - (left === null ? choicesHeight : 0) - (columns.width > width ? scrollBar : 0);
+  // Below the stage of a projector, a line for the switches would take one of four rows.
+  const isTight = useStoryMeasures().kind === 'projector' && !isFull && choice === usualChoice;
+  const hasOwnLine = left === null && !isTight;
+  const height = room.height / zoom - (hasOwnLine ? choicesHeight : 0) - (columns.width > width ? scrollBar : 0);
   const props = { ...laidOut, width, height, zoom };
   return (
     <>
-      <Choices {...offer} left={left} />
+      {(left !== null || hasOwnLine) && <Choices {...offer} left={left} />}
       {!isRead && <p className="messages-reading">{t('messages.reading')}</p>}
       {isRead && (stretch ? <StretchDiagram {...props} stretch={stretch} /> : <LiveDiagram {...props} />)}
     </>

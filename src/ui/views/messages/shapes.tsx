@@ -10,7 +10,7 @@ const themeColours: Colours = {
   line: 'var(--ink-3)',
   shade: 'var(--hair)',
   bad: 'var(--bad)',
-  highlight: 'color-mix(in srgb, var(--focus) 35%, transparent)',
+  highlight: 'color-mix(in srgb, var(--focus) 24%, transparent)',
   family0: 'var(--vote-ink)',
   family1: 'var(--e2)',
   family2: 'var(--e1)',

@@ -14,7 +14,10 @@ export function StretchDiagram(props: DiagramProps & { readonly stretch: Stretch
   const { exchange, layout, stretch } = props;
   const t = useWords();
   const { step, diagram, current, lit } = useDiagram(layout);
-  const rows = useMemo(() => rowsOfStretch(exchange, layout, stretch), [exchange, layout, stretch]);
+  const rows = useMemo(
+    () => rowsOfStretch(exchange, layout, stretch, props.height),
+    [exchange, layout, stretch, props.height],
+  );
   const pixels = props.height * props.zoom;
   const zoom = zoomToFit(rows, pixels, props.zoom);
   const height = Math.max(sizes.rowHeight, pixels / zoom - sizes.namesHeight);
