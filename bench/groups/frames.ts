@@ -25,11 +25,15 @@ export async function frameFigures(bench: Bench): Promise<readonly Figure[]> {
     for (const size of sizes) {
       const bare = await bareTimes(await pages.blank(), size.messages, seconds);
       const links = await linksTo(size);
+      const rates = new Map<View, number>();
       for (const view of size.views) {
         bench.say(`frames, ${size.servers} servers, ${size.messages} messages in flight, ${view}`);
         const link = view === 'two runs side by side' ? links.pair : links.alone;
         const group = `frames: ${size.servers} servers, ${size.messages} messages in flight, ${view}`;
-        figures.push(...figuresOf(group, { ...(await played(pages, link, view, seconds)), bare }));
+        const times = await played(pages, link, view, seconds);
+        rates.set(view, times.real.framesPerSecond);
+        figures.push(...figuresOf(group, { ...times, bare }));
+        if (view === 'inside') figures.push(shareOfLogs(group, times.real, rates.get('logs') ?? Number.NaN));
       }
     }
     bench.say('frames, a lesson that scrolls');
@@ -121,6 +125,15 @@ function figuresOf(group: string, { punctual, real, bare, stepsPerFrame }: Measu
     shareOfBare(group, real, bare),
   ];
 }
+
+const shareOfLogs = (group: string, real: FrameTimes, ofLogs: number): Figure => ({
+  group,
+  name: 'frames, as a share of those with Logs',
+  value: (100 * real.framesPerSecond) / ofLogs,
+  unit: '%',
+  goal: atLeast(95),
+  details: [detail('frames a second', real.framesPerSecond), detail('with Logs', ofLogs)],
+});
 
 const shareOfBare = (group: string, real: FrameTimes, bare: FrameTimes): Figure => ({
   group,
