@@ -11,13 +11,13 @@ const leastWide = 915;
 
 /** The layout that has the larger text in a room, with all spare height. Without a height, it has its usual shape. */
 export function canvasIn(width: number, height?: number): FittedCanvas {
-  const fit = (usual: Canvas & { readonly font: number }): FittedCanvas => {
+  const fitted = (usual: Canvas & { readonly font: number }): FittedCanvas => {
     const room = Math.max(1, height ?? (usual.height * width) / usual.width);
     const scale = Math.min(Math.max(1, width) / usual.width, room / usual.height);
     const canvas: Canvas = { width: usual.width, height: Math.round(room / scale), isNarrow: usual.isNarrow };
     return { canvas, textSize: scale * usual.font };
   };
-  const [wide, narrow] = [fit(canvases.wide), fit(canvases.narrow)];
+  const [wide, narrow] = [fitted(canvases.wide), fitted(canvases.narrow)];
   // A large room keeps the wide layout, which says more.
   return width < leastWide && narrow.textSize > wide.textSize ? narrow : wide;
 }

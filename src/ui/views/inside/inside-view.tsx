@@ -74,7 +74,7 @@ function SheetList({ sheets, shown, isAuto, isMenu }: SheetListProps): JSX.Eleme
   return (
     <div className="inside-list">
       {isMenu ? (
-        <Select {...choice} aria-label={t('story.inside.sheets')} />
+        <Select<string> {...choice} aria-label={t('story.inside.sheets')} />
       ) : (
         <Tabs {...choice} label={t('story.inside.sheets')} propsOf={() => ({ onMouseDown: keepFocus })} />
       )}

@@ -10,7 +10,7 @@ const kinds: KindsOfSheets<ClaimKind> = {
   votes: ['leaderLost', 'quorumLost'],
   requests: ['calls', 'created', 'done', 'failed', 'reads', 'direct'],
   'catch-up': ['rejoins'],
-  'start-up': ['snapshotTaken'],
+  'start-up': ['opening', 'snapshotTaken'],
   sessions: [
     'connected.new',
     'connected.again',

@@ -28,7 +28,7 @@ export function VotesSheet(props: SheetProps<ZooKeeper>): JSX.Element {
   return (
     <SheetFrame
       canvas={props}
-      heading={hasVotes ? words.say('heading') : t('zookeeper.sheet.votes')}
+      heading={hasVotes ? words.say('heading', { isNarrow }) : t('zookeeper.sheet.votes')}
       source="FastLeaderElection: recvset"
       description={[...columns.shown.map(words.describe), ...summaries].join(' ')}
     >
