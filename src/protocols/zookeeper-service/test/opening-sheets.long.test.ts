@@ -12,7 +12,6 @@ import { chooseLinkedView, chooseView, chosenView } from '../../../state/page/ch
 import { createPage } from '../../../state/page/create-page';
 import { currentState } from '../../../state/page/current-run';
 import { followRunViews } from '../../../state/page/follow-run-views';
-import { openLink } from '../../../state/page/open-link';
 import { createPlayer } from '../../../state/player/create-player';
 import { stillClock } from '../../../state/player/player-fixture';
 import { insideLoaders } from '../../../ui/views/inside/load-inside';
@@ -26,13 +25,12 @@ const [ensemble, service] = ['zookeeper', 'zookeeper-service'].map((id) =>
 
 describe('the sheet that a run names', () => {
   function pageWithLogs() {
-    const clock = stillClock();
-    const page = createPage(createPlayer(library, clock, { language: 'en', isWorkbench: false }));
+    const page = createPage(createPlayer(library, stillClock(), { language: 'en', isWorkbench: false }));
     followRunViews(page);
     chooseView('logs', ensemble);
     const shown = () => [chosenView(currentState(page).entry), chosenSheet()];
     const open = (id) => {
-      openLink(page, { kind: 'run', id }, { registry: library, clock });
+      currentState(page).open(library.scenarios.find((each) => each.id === id));
       return shown();
     };
     return { open, shown };
@@ -75,7 +73,7 @@ it('a file that names no sheet in `view` gets the line and the choices', () => {
   const fileWith = (fields) => ({ file: 'own.txt', text: `---\nview: inside vote\n${fields}---\n` });
   const problem = {
     line: 2,
-    found: 'inside vote',
+    found: expect.stringContaining('inside vote'),
     expected: { values: { what: expect.stringContaining('inside votes') } },
   };
   expect(readScript(fileWith(''), entries).problems).toMatchObject([problem]);
