@@ -1,4 +1,5 @@
 import { type RunFormat, writeRun } from '../../src/engine/trace-formats/write-run';
+import { writeSvg } from '../../src/engine/trace-formats/write-svg';
 import { runChecksum } from '../../src/engine/trace-formats/write-trace';
 import { english, entry } from '../scenarios/entry';
 import { type RunName, runOf, traceFile } from './runs';
@@ -27,8 +28,12 @@ export const acting = (act: Readonly<Record<string, unknown>>): string => forged
 
 const annotator = await entry.annotator?.();
 
-export const written = (format: RunFormat, name: RunName = 'requests'): string =>
-  [...writeRun(format, runOf(name), entry, { title: 'A run', words: english.words, annotator })].join('');
+const options = { title: 'A run', words: english.words, annotator };
+
+export const written = (format: RunFormat | 'svg', name: RunName = 'requests'): string =>
+  format === 'svg'
+    ? writeSvg(runOf(name), entry, options)
+    : [...writeRun(format, runOf(name), entry, options)].join('');
 
 export function events(change: (lines: string[]) => void): string {
   const lines = written('events').split('\n');
