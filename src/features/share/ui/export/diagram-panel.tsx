@@ -24,20 +24,22 @@ export function DiagramPanel({ source, settings, change }: SettingsFieldsProps &
     <>
       <div className="field-row">
         <p className="hint is-wide">{t('export.blanks')}</p>
-        <Button data-testid="export-blank-all" onClick={() => choose('all')}>
-          {t('export.blanks.all')}
-        </Button>
-        <Button data-testid="export-blank-none" onClick={() => choose([])}>
-          {t('export.blanks.none')}
-        </Button>
-        <Check
-          data-testid="export-solution"
-          disabled={!hasAnyBlank(blanks)}
-          checked={isSolution}
-          onChange={({ target }) => change({ isSolution: target.checked })}
-        >
-          {t('export.blanks.solution')}
-        </Check>
+        <div className="field-row">
+          <Button data-testid="export-blank-all" onClick={() => choose('all')}>
+            {t('export.blanks.all')}
+          </Button>
+          <Button data-testid="export-blank-none" onClick={() => choose([])}>
+            {t('export.blanks.none')}
+          </Button>
+          <Check
+            data-testid="export-solution"
+            disabled={!hasAnyBlank(blanks)}
+            checked={isSolution}
+            onChange={({ target }) => change({ isSolution: target.checked })}
+          >
+            {t('export.blanks.solution')}
+          </Check>
+        </div>
       </div>
       <div className="export-diagram" data-testid="export-preview" aria-busy={madeWith !== settings}>
         <p role="status">{problem && t(problem)}</p>
