@@ -3,6 +3,7 @@ import { writeFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { withPage } from './release/with-page';
 import { capture } from './screenshots/capture';
+import { exportDiagram } from './screenshots/diagram';
 import { filmMainJob } from './screenshots/main-job';
 import { scenes } from './screenshots/scenes';
 
@@ -16,6 +17,7 @@ const pictures: readonly Picture[] = [
   ...Object.entries(scenes).map(
     ([name, scene]): Picture => ({ name, format: 'png', take: (page) => capture(page, scene) }),
   ),
+  { name: 'diagram', format: 'png', take: exportDiagram },
   { name: 'main-job', format: 'gif', take: filmMainJob },
 ];
 const known = pictures.map(({ name }) => name);

@@ -154,7 +154,7 @@ export const scenes: Readonly<Record<string, Scene>> = {
   },
 };
 
-async function openAtEnd(page: Page, scenario: string): Promise<void> {
+export async function openAtEnd(page: Page, scenario: string): Promise<void> {
   await page.goto(`/#scenario=${scenario}&view=states`, { waitUntil: 'networkidle' });
   await page.getByTestId('stage').waitFor();
   await page.keyboard.press('End');

@@ -39,7 +39,7 @@ describe('the manual', () => {
 
   it('shows exactly the pictures that `npm run screenshots` takes', () => {
     const shown = ['README.md', ...pages].flatMap(linksIn).filter((link) => link.endsWith('.png'));
-    expect(new Set(shown.map((link) => basename(link, '.png')))).toEqual(new Set(Object.keys(scenes)));
+    expect(new Set(shown.map((link) => basename(link, '.png')))).toEqual(new Set([...Object.keys(scenes), 'diagram']));
   });
 
   it('lists every character that is a key of the page', () => {
