@@ -14,6 +14,7 @@ import { endOf, lastStep } from '../../../engine/runs/timeline';
 import { tell } from '../../../engine/story/telling';
 import { factsOfView } from '../../../engine/story/view-facts';
 import { withoutHandling } from '../../../engine/story/without-handling';
+import type { ReportedRun } from '../../../engine/trace-formats/report/reported-run';
 import { summaryOf } from '../../../engine/trace-formats/report/summary';
 import { type Speech, type Wording, worded } from '../../practice/model/exercise';
 import { type LiveExercise, type LiveRun, liveExercise } from '../../practice/model/live';
@@ -34,7 +35,11 @@ export function stretchUpTo(run: MadeRun, from: Instant): Stretch {
 }
 
 /** The first fault of a stretch, else its first act, else the sentence that it begins with. Its end would give the outcome away. */
-export function defaultHeadline(stretch: Stretch, words: Speech['words'], from = shownSteps(stretch).from): string {
+export function defaultHeadline(
+  stretch: Stretch,
+  words: ReportedRun['words'],
+  from = shownSteps(stretch).from,
+): string {
   const { entry, trace } = stretch;
   const telling = withoutHandling(tell(trace, entry.story));
   const summary = summaryOf({ entry, trace, words }, telling, { from, to: lastStep(trace) });
