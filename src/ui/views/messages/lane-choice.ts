@@ -1,6 +1,5 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import type { ProcessId } from '../../../engine/kernel/ids';
 import { type LaneChoice, usualChoice } from '../../../engine/messages/choose-lanes';
 import type { AnyTrace } from '../../../engine/runs/any-trace';
 
@@ -15,7 +14,3 @@ export const useLaneChoice = (setup: Setup): LaneChoice => useStore(store, () =>
 
 export const changeLaneChoice = (setup: Setup, change: Partial<LaneChoice>): void =>
   store.setState(({ choices }) => ({ choices: choices.set(setup, { ...laneChoiceOf(setup), ...change }) }));
-
-/** The processes that have a lane, in the order of their cards. */
-export const shownLanes = ({ processes }: Setup, { hidden }: LaneChoice): readonly ProcessId[] =>
-  processes.map(({ id }) => id).filter((id) => !hidden.includes(id));

@@ -37,47 +37,43 @@ interface DiagramTableProps {
   readonly rows: readonly DrawnRow[];
 }
 
-/** Only the browser knows where a page ends. It breaks a table between rows, and repeats its head and its foot. */
+/** Only the browser knows where a page ends. It breaks a table between rows, and repeats its head. */
 function DiagramTable({ columns, rows }: DiagramTableProps): JSX.Element {
   const { width } = columns;
   const key = drawKey(new Set(rows.flatMap(({ signs }) => signs)), width, useWords());
   return (
-    <table className="printed-diagram" data-testid="printed-diagram">
-      <thead>
-        <tr>
-          <th>
-            <svg role="presentation" viewBox={`0 0 ${width} ${sizes.namesHeight}`}>
-              <Shapes shapes={drawNames(columns)} />
-            </svg>
-          </th>
-        </tr>
-      </thead>
-      <tbody>
-        {rows.map(({ top, height, shapes, text }) => (
-          <tr key={top}>
-            <td>
-              <svg role="img" aria-label={text} viewBox={`0 ${top} ${width} ${height}`}>
-                <Shapes shapes={shapes} />
-              </svg>
-            </td>
-          </tr>
-        ))}
-      </tbody>
-      {key.height > 0 && (
-        <tfoot>
+    <>
+      <table className="printed-diagram" data-testid="printed-diagram">
+        <thead>
           <tr>
-            <td>
-              <svg role="presentation" viewBox={`0 0 ${width} ${key.height}`}>
-                {key.groups.map(({ x, y, shapes }) => (
-                  <g key={`${x} ${y}`} transform={`translate(${x} ${y})`}>
-                    <Shapes shapes={shapes} />
-                  </g>
-                ))}
+            <th>
+              <svg role="presentation" viewBox={`0 0 ${width} ${sizes.namesHeight}`}>
+                <Shapes shapes={drawNames(columns)} />
               </svg>
-            </td>
+            </th>
           </tr>
-        </tfoot>
+        </thead>
+        <tbody>
+          {rows.map(({ top, height, shapes, text }) => (
+            <tr key={top}>
+              <td>
+                <svg role="img" aria-label={text} preserveAspectRatio="none" viewBox={`0 ${top} ${width} ${height}`}>
+                  <Shapes shapes={shapes} />
+                </svg>
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      {key.height > 0 && (
+        <svg className="printed-key" role="presentation" viewBox={`0 0 ${width} ${key.height}`}>
+          {key.groups.map(({ x, y, shapes }) => (
+            <g key={`${x} ${y}`} transform={`translate(${x} ${y})`}>
+              <Shapes shapes={shapes} />
+            </g>
+          ))}
+        </svg>
       )}
-    </table>
+    </>
   );
 }

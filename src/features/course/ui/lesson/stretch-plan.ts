@@ -36,7 +36,10 @@ export function planStretch(own: StretchOfStop, printed: readonly PlannedStretch
   const { printsWithoutStage, printsAllSteps = false } = factsOfView(picture);
   const related = printed.filter((each) => isSameRun(each.stretch, stretch));
   const sameEnd = related.filter((each) => lastStep(each.stretch.trace) === lastStep(stretch.trace));
-  const { steps, sources } = newSteps(shownSteps(stretch), related, printsAllSteps);
+  const { from, to } = shownSteps(stretch);
+  // An act at the border of two stretches belongs to the earlier one.
+  const isTaken = related.some((each) => each.stretch.to === stretch.from && lastStep(each.stretch.trace) === from);
+  const { steps, sources } = newSteps({ from: isTaken ? from + 1 : from, to }, related, printsAllSteps);
   const wantsStage = !printsWithoutStage && (viewOf(picture) === null || isSealed || steps === null);
   const view = printsAllSteps ? null : viewIn(stretch.entry, picture);
   const withStage = sameEnd.find((each) => wantsStage && each.hasStage);
@@ -69,12 +72,12 @@ function newSteps(
   while (from <= to) {
     const source = related.find(({ steps }) => steps !== null && steps.from <= from && from <= steps.to);
     if (!source?.steps) break;
-    // An act at the border belongs to both stretches, and needs no reference.
-    if (source.steps.to > range.from || from === to) sources.push(source);
+    // A single step is not worth a reference.
+    if (speaksOfRows || Math.min(source.steps.to, to) > from) sources.push(source);
     from = source.steps.to + 1;
   }
   if (from > to) return { steps: null, sources };
-  return speaksOfRows && sources.length > 0 ? { steps: range, sources: [] } : { steps: { from, to }, sources };
+  return speaksOfRows ? { steps: range, sources: [] } : { steps: { from, to }, sources };
 }
 
 export const hasSameSetup = (a: Stretch, b: Stretch): boolean =>
