@@ -10,24 +10,26 @@ export type Stretch = NonNullable<ViewProps['stretch']>;
 
 /**
  * The rows of a stretch in the diagram at its end. If it draws nothing, those that have led to it. It reads no later step.
- * If `height` allows, they begin earlier: with the last request or fault, or where the messages that arrive were sent.
+ * If `height` allows, they begin earlier: with the last request or fault, and where the messages that arrive were sent.
  */
-export function rowsOfStretch(exchange: Exchange, layout: Layout, stretch: Stretch, height = 0): Span {
+export function rowsOfStretch(exchange: Exchange, layout: Layout, stretch: Stretch, height: number): Span {
   const to = stepAt(exchange.trace, stretch.to);
   const diagram = diagramAt(layout, to);
   const topFrom = (step: number): number | undefined => spanOfSteps(diagram, step, to)?.top;
   const openingOf = (step: number): number => firstStepOf(exchange, step + 1, step);
   const start = firstStepOf(exchange, stepAt(exchange.trace, stretch.from) + 1, to);
   const from = topFrom(start) === undefined ? openingOf(to) : start;
-  const firstSend = exchange.steps
-    .slice(from, to + 1)
-    .flatMap(({ arrivals }) => arrivals)
-    .reduce((first, { send, isKept }) => (isKept ? Math.min(first, send.step) : first), from);
-  const earlier = [openingOf(from), firstSend]
-    .flatMap((step) => topFrom(step) ?? [])
+  const earlier = [openingOf(from), from]
+    .flatMap((step) => topFrom(firstSendOf(exchange, step, to)) ?? [])
     .filter((top) => sizes.namesHeight + diagram.height - top < height);
   return { top: Math.min(topFrom(from) ?? 0, ...earlier), bottom: diagram.height };
 }
+
+const firstSendOf = ({ steps }: Exchange, from: number, to: number): number =>
+  steps
+    .slice(from, to + 1)
+    .flatMap(({ arrivals }) => arrivals)
+    .reduce((first, { send, isKept }) => (isKept ? Math.min(first, send.step) : first), from);
 
 const leastShare = 0.65;
 
