@@ -5,6 +5,13 @@ import { chooseSteps, openExport, saved } from './export-files';
 import { openPair } from './pair-page';
 import { expect, test } from './test';
 
+// pdf.js needs this, and Node 20 lacks it.
+Promise.withResolvers ??= () => {
+  const resolvers = {};
+  const promise = new Promise((resolve, reject) => Object.assign(resolvers, { resolve, reject }));
+  return { promise, ...resolvers };
+};
+
 async function firstSheet(page, format) {
   const pdf = await getDocument({ data: new Uint8Array(await page.pdf({ format })) }).promise;
   const { items } = await (await pdf.getPage(1)).getTextContent();

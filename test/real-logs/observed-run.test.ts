@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { entries } from '../../src/cli/entries';
+import { createTranslator } from '../../src/engine/i18n/translator';
 import { tell } from '../../src/engine/story/telling';
+import { writeHtml } from '../../src/engine/trace-formats/write-report';
 import { observedRun } from '../../src/features/real-logs/model/play/observed-run';
 import { systems } from '../../src/features/real-logs/systems';
 import { readScenarioFile } from '../../src/state/player/start/scenario-file';
@@ -26,6 +28,12 @@ describe.each(incidents)('the observed run of $name', async ({ texts }) => {
   it('has no text of a log, and neither has its scenario', () => {
     expect(JSON.stringify([...report.quotes.values()])).toContain('secret');
     expect(JSON.stringify(trace.setup) + text).not.toMatch(/secret|\d+\.\d+\.\d+\.\d+:/);
+  });
+
+  it('has a report with sentences, but without a diagram, a scenario or a text of a log', () => {
+    const html = [...writeHtml(trace, entry, { title: '', words: createTranslator('en') })].join('');
+    expect(html.split('<h2>')[0]).toContain('<li>');
+    expect(html).not.toMatch(/<figure|<pre|secret/);
   });
 
   it('continues in the simulator', () => {

@@ -9,8 +9,8 @@ import { chaptersWithin } from './chapters-within';
 import { paper } from './paper';
 import type { ReportedRun } from './reported-run';
 
-/** Paper shrinks the diagram, so that a whole election fits below its summary. Labels then have about 8 pt. */
-const scale = 0.8;
+/** Paper shrinks the diagram, so that a whole election fits below its summary. Labels then have over 7 pt. */
+const scale = 0.78;
 
 /** The pages of the sequence diagram. If it is too long, a request for a range takes its place. */
 export function* diagramOf(run: ReportedRun, options: WriteOptions, firstHeight: number): Blocks {
@@ -26,7 +26,7 @@ export function* diagramOf(run: ReportedRun, options: WriteOptions, firstHeight:
       showsAll: laneChoice.showsAll,
       families: entry.portrait.families,
       t: words,
-      width: paper.width / scale,
+      width: Math.round(paper.width / scale),
       from,
       to,
       chapters,

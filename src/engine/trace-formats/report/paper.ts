@@ -3,11 +3,11 @@ import { textWidth } from '../../text/text-width';
 import { type Block, type RichText, spansOf } from './blocks';
 
 /** Within the margins, in pixels: the width of A4, and the height of Letter. */
-export const paper = { width: 680, height: 940 };
+export const paper = { width: 680, height: 964 };
 
 /** For the file, the preview and the print. They outweigh the styles of the page, and use no colour. */
 export const reportStyles = `
-@page { margin: 14mm 15mm; }
+@page { margin: 11mm 15mm; }
 & { max-width: ${paper.width}px; margin: 0 auto; background: #fff; color: #111; font: 14px/19px ${narrowSans}; overflow-wrap: anywhere; text-rendering: geometricPrecision; }
 & :is(h1, p, li, td, pre) { white-space: pre-wrap; }
 & :is(p, ul, pre) { margin: 0 0 4px; }
