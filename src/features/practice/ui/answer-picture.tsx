@@ -24,7 +24,7 @@ export function AnswerPicture({ view, children }: AnswerPictureProps): JSX.Eleme
   const height = kind === 'phone' ? heightOnPhone : boxes.quorum.top - boxes.messages.top - gap;
   return (
     <div className="study-stage">
-      <div className="study-figure study-view" data-testid="study-view">
+      <div className="study-figure study-view">
         <ViewPane view="inside" sheet={sheet} box={{ ...boxes.mainView, height }} />
       </div>
     </div>

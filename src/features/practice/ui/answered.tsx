@@ -4,7 +4,6 @@ import type { ProtocolEntry } from '../../../engine/kernel/entry';
 import { actorOf } from '../../../engine/kernel/run';
 import { last } from '../../../engine/kernel/vector';
 import type { AnyTrace } from '../../../engine/runs/any-trace';
-import { currentState } from '../../../state/page/current-run';
 import { PageProvider } from '../../../state/page/use-page';
 import { Button } from '../../../ui/controls';
 import { useScene } from '../../../ui/layout/use-story';
@@ -131,7 +130,7 @@ function Proof(props: ProofProps): JSX.Element {
   useEffect(() => {
     const step = replayed && last(replayed.steps);
     const id = step ? actorOf(step) : null;
-    if (id !== null) currentState(page).select({ type: 'process', id });
+    if (id !== null) page.getState().first.setState({ selection: { type: 'process', id } });
   }, [page, replayed]);
   return (
     <PageProvider page={page}>

@@ -86,3 +86,17 @@ test('a phone has the tree with the cards in a run, a lesson, a question and an 
   await page.goto(`/?embed&panels=stage${staleRead}`);
   await expectBoth('/x');
 });
+
+test('a question shows its sheet only after the answer, with the server that it is about', async ({ page }) => {
+  const sheet = page.getByTestId('inside');
+  await ask(page, 'what-a-learner-gets');
+  const question = await page
+    .getByText(/What does it send to S\d/)
+    .first()
+    .innerText();
+  await expect(sheet).toHaveCount(0);
+  await page.getByTestId('study-skip').click();
+  await expect(sheet).toContainText(new RegExp(`${question.match(/S\d/)[0]} (FOLLOWING|OBSERVING)`));
+  await page.getByTestId('study-watch').click();
+  await expect(page.getByTestId('band').getByTestId('inside')).toHaveAttribute('data-sheet', 'requests');
+});
