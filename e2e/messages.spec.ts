@@ -107,11 +107,18 @@ test('each column stands under its card, also after a cut', async ({ page }) => 
 test.describe('in Chinese', () => {
   test.use({ locale: 'zh-CN', viewport: { width: 390, height: 844 } });
 
-  test('a phone shows a whole stop', async ({ page }) => {
+  test('a phone shows a whole stop, and the next question without its answer', async ({ page }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await page.goto('/#lesson=two-proposers&stop=new-prepare');
     const rows = page.getByTestId('message-rows').locator('[data-row]');
     await expect(rows.last()).toContainText('承诺');
     for (const row of [rows.first(), rows.last()]) await expect(row).toBeInViewport({ ratio: 0.9 });
+    await page.goto('/#lesson=two-proposers&stop=duel');
+    const picture = page.getByTestId('stop-picture');
+    await expect(picture).toContainText('谁会赢');
+    await expect(picture).toContainText('Prepare 2');
+    await expect(picture).not.toContainText('Prepare 3');
+    await page.locator('section[aria-current]').getByTestId('lesson-option').first().click();
+    await expect(picture).toContainText('Prepare 3');
   });
 });

@@ -30,12 +30,13 @@ export interface LaidOut {
   readonly options: LayoutOptions;
 }
 
-const annotatorOf = oncePer((entry: ProtocolEntry) => lateData(async () => entry.annotator?.()));
+/** By the loader, because a question makes a new entry in each attempt to render, and would wait forever. */
+const annotatorOf = oncePer((load: NonNullable<ProtocolEntry['annotator']>) => lateData(load));
 
 /** The messages of the watched run, as far as they are read. */
 export function useExchange(): Exchange {
   const entry = usePlayer((state) => state.entry);
-  const annotator = use(annotatorOf(entry)(entry.protocol.id));
+  const annotator = entry.annotator && use(annotatorOf(entry.annotator)(entry.protocol.id));
   const trace = useThrottledPlayer(currentTrace);
   const read = useCallback(
     (length: number) => exchangeOf(trace, entry.portrait, annotator, length),
