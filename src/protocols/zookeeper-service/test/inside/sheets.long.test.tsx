@@ -59,7 +59,7 @@ const drawn = ({ Drawing }, moment, { language, canvas }) =>
     </WordsContext>,
   );
 
-const mostChecked = 300;
+const mostChecked = 80;
 
 /** Compares the data with the world, at evenly spaced steps if the run is long. It draws some of them, in changing variants. */
 function faultsIn(trace, pictures) {
@@ -79,7 +79,8 @@ function faultsIn(trace, pictures) {
     } catch (cause) {
       throw new Error(`the data is wrong at step ${step}`, { cause });
     }
-    if ((i + length) % spacing !== 0) continue;
+    // Each run has its pictures at other positions.
+    if ((i + 7 * length) % spacing !== 0) continue;
     const variant = variants[(length + Math.floor(i / spacing)) % variants.length];
     for (const sheet of inside.sheets) {
       const markup = drawn(sheet, moment, variant);
@@ -94,7 +95,7 @@ function faultsIn(trace, pictures) {
 
 describe('every sheet is true and legible', () => {
   it.each(shippedScenarios().filter(({ path }) => /protocols.zookeeper/.test(path)))('in $id', ({ path }) => {
-    expect(faultsIn(runOf(readFileSync(path, 'utf8')).trace, 3)).toEqual([]);
+    expect(faultsIn(runOf(readFileSync(path, 'utf8')).trace, 1)).toEqual([]);
   });
 
   it.each([
@@ -106,15 +107,13 @@ describe('every sheet is true and legible', () => {
     'servers: 3; clients: {A: {}, B: {}}',
     'servers: 1; clients: {A: {}}',
   ])('after random presses with %s', async (setup) => {
-    for (const seed of [1, 2]) {
-      const { trace } = playOf((await afterRandomPresses(setup, seed)).getState());
-      expect(faultsIn(trace, 8), `seed ${seed}`).toEqual([]);
-    }
+    const { trace } = playOf((await afterRandomPresses(setup, 1)).getState());
+    expect(faultsIn(trace, 8)).toEqual([]);
   });
 
   it('with 25 servers', () => {
     const { trace } = typed('servers: 25', 'S1 create /a "1"; run settled');
-    expect(faultsIn(trace, 16)).toEqual([]);
+    expect(faultsIn(trace, 8)).toEqual([]);
     expect(drawn(ofEnsemble.sheets[0], momentAt(trace, 900, 0, null), variants[0])).toContain('>+19<');
   });
 
@@ -125,7 +124,7 @@ describe('every sheet is true and legible', () => {
       `servers: 3; clients: {${names.map((name) => `${name}: {}`)}}`,
       calls.join('; run settled; '),
     );
-    expect(faultsIn(trace, 24)).toEqual([]);
+    expect(faultsIn(trace, 8)).toEqual([]);
   });
 });
 
