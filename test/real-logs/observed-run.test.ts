@@ -34,6 +34,7 @@ describe.each(incidents)('the observed run of $name', async ({ texts }) => {
     const html = [...writeHtml(trace, entry, { title: '', words: createTranslator('en') })].join('');
     expect(html.split('<h2>')[0]).toContain('<li>');
     expect(html).not.toMatch(/<figure|<pre|secret/);
+    expect(html).not.toMatch(/Timer:|with empty disks/);
   });
 
   it('continues in the simulator', () => {

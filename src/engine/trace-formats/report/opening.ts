@@ -5,7 +5,7 @@ import { rulesOffText } from '../../story/rules-off';
 import { withoutRepeats } from '../../story/run-heading';
 import type { StepRange } from '../step-range';
 import { type Block, joined, paragraph } from './blocks';
-import type { ReportedRun } from './reported-run';
+import { isObserved, type ReportedRun } from './reported-run';
 import { diskTable, stateTable } from './state-table';
 
 /** The protocol and the start in words. A part of a run begins with the state before its first step. */
@@ -20,7 +20,7 @@ export function* opening(run: ReportedRun, title: string, { from, to }: StepRang
     from === 0 && (isPrepared || !entry.story.logs) ? diskTable(run, world, words('export.report.atStart')) : [];
   const start = words('export.report.start', {
     members: membersOf(run),
-    isEmpty: from === 0 && !isPrepared && disks.length === 0,
+    isEmpty: from === 0 && !isPrepared && disks.length === 0 && !isObserved(run),
   });
   const part = words(`export.report.${to < from ? 'none' : 'range'}`, {
     from: from + 1,

@@ -13,7 +13,7 @@ import { chaptersWithin } from './chapters-within';
 import { diagramOf } from './diagram';
 import { opening } from './opening';
 import { roomAfter } from './paper';
-import type { ReportedRun } from './reported-run';
+import { isObserved, type ReportedRun } from './reported-run';
 import { summaryOf } from './summary';
 import { episodeList, otherRuns } from './summary-lists';
 import { writeChapters } from './write-chapters';
@@ -30,14 +30,12 @@ export function* reportOf(run: ReportedRun, options: WriteOptions, { hasDiagram 
     yield;
   }
   yield* front;
-  // Real logs do not show every message, and no scenario reproduces them.
-  const isSimulated = entry.continued === undefined;
-  if (hasDiagram && isSimulated) yield* diagramOf(run, options, roomAfter(front));
+  if (hasDiagram && !isObserved(run)) yield* diagramOf(run, options, roomAfter(front));
   yield* pausing(exchangeInParts(trace, entry.portrait, annotator, range.to + 1));
   yield* writeChapters(run, yield* pausing(chaptersWithin(run, range, notes)), options);
   yield* invariants(run, range.to);
   yield* otherRuns(run, others);
-  if (isSimulated) yield* scenario(run, title);
+  if (!isObserved(run)) yield* scenario(run, title);
 }
 
 /** An invariant that broke before the range does not hold in it. */

@@ -8,3 +8,6 @@ export interface ReportedRun {
   readonly entry: ProtocolEntry;
   readonly words: Translate;
 }
+
+/** Whether it comes from real logs. Its timers and messages then only drive the stage, and no scenario reproduces it. */
+export const isObserved = ({ entry }: ReportedRun): boolean => entry.continued !== undefined;

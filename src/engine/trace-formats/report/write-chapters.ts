@@ -6,7 +6,7 @@ import { contextsOf } from '../../messages/step-context';
 import type { ChapterRange } from '../chapter-ranges';
 import type { WriteOptions } from '../write-options';
 import { type Block, type Blocks, heading, paragraph } from './blocks';
-import type { ReportedRun } from './reported-run';
+import { isObserved, type ReportedRun } from './reported-run';
 import { stateTable } from './state-table';
 import { merged, rowBlock, type StepRow, stepRow } from './step-row';
 
@@ -22,7 +22,7 @@ export function* writeChapters(run: ReportedRun, chapters: readonly ChapterRange
     const title = heading(words(chapter.title ?? 'export.report.steps'));
     const shorten = reasonsOnce(run);
     let hasRows = false;
-    for (const row of rowsIn(run, chapter, options)) {
+    for (const row of isObserved(run) ? sentenceRows(run, chapter) : rowsIn(run, chapter, options)) {
       if (typeof row === 'string') {
         folded.set(row, (folded.get(row) ?? 0) + 1);
         yield;
@@ -50,6 +50,19 @@ function reasonsOnce({ words }: ReportedRun): (row: StepRow) => StepRow {
     return why !== undefined && 3 * why.length <= row.why.length ? { ...row, why } : row;
   };
 }
+
+const sentenceRows = ({ words }: ReportedRun, { from, scenes }: ChapterRange): readonly StepRow[] =>
+  scenes
+    .filter(({ step }) => step >= from)
+    .map(({ step, at, claim: { actor, says, because } }) => ({
+      first: step,
+      last: step,
+      at,
+      process: actor,
+      what: words(says),
+      why: because ? words(because) : '',
+      sends: [],
+    }));
 
 /** The rows in their order, and the reason of each folded step. */
 function* rowsIn(
