@@ -20,7 +20,8 @@ export interface Look {
 }
 
 export const looks = {
-  paper: { fill: colours.paper },
+  /** Without its outline, it would vanish in a figure on white. */
+  paper: { fill: colours.paper, stroke: colours.grey },
   grey: { fill: colours.grey },
   ink: { fill: colours.ink, text: colours.paper },
   outline: { fill: colours.paper, stroke: colours.ink },
