@@ -57,8 +57,9 @@ function MessagesInRoom({ box, isFull, stretch, room }: ViewProps & { readonly r
   };
   // A stop can shrink, and its names then move.
   const left = stretch ? null : placeAmongNames(columns, choicesWidth(offer, t));
-  // Below the stage of a projector, a line for the switches would take one of four rows.
-  const isTight = useStoryMeasures().kind === 'projector' && !isFull && choice === usualChoice;
+  const { kind, smallestFont } = useStoryMeasures();
+  // Below the stage of a projector or of half of one, a line for the switches would take one of four rows.
+  const isTight = (kind === 'projector' || smallestFont !== undefined) && !isFull && choice === usualChoice;
   const hasOwnLine = left === null && !isTight;
   const height = room.height / zoom - (hasOwnLine ? choicesHeight : 0) - (columns.width > width ? scrollBar : 0);
   const props = { ...laidOut, width, height, zoom };
