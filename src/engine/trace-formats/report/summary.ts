@@ -73,13 +73,28 @@ export const sentencesText = (sentences: readonly (Sentence | null)[], words: Re
 /** Of several acts that one sentence tells, such as all repairs at once, only the last remains. */
 function actsIn(run: ReportedRun, range: StepRange, scenes: readonly Scene[]): readonly DoneAct[] {
   const groups = scenes.filter(({ claim }) => claim.firstStep !== undefined && !isNote(claim));
+  const merged = mergedActs(run, scenes);
   return toArray(run.trace.interventions).flatMap(({ act, step }) => {
-    const isGrouped = groups.some(({ claim }) => Number(claim.firstStep) <= step && step < Number(claim.step));
+    const isGrouped =
+      merged.has(step) || groups.some(({ claim }) => Number(claim.firstStep) <= step && step < Number(claim.step));
     const says = isIn(range, step) && !isGrouped ? actSentence(run, act, step) : null;
     if (says === null) return [];
     // In the table of steps, a column names the process that gets a request.
     return { act, step, says: act.type === 'request' ? { ...says, id: 'export.report.requestTo' } : says };
   });
+}
+
+/** Equal acts on several links at once have only one sentence, at the last of them. These are the steps of the others. */
+function mergedActs({ trace }: ReportedRun, scenes: readonly Scene[]): ReadonlySet<StepIndex> {
+  const claims = new Map(scenes.map(({ step, claim }) => [step, claim]));
+  const merged = new Set<StepIndex>();
+  const newestFirst = toArray(trace.interventions).toReversed();
+  for (const [i, { act, step, at }] of newestFirst.entries()) {
+    const next = newestFirst[i - 1];
+    if ('process' in act || claims.has(step) || next?.act.type !== act.type || next.at - at > 1) continue;
+    if (merged.has(next.step) || claims.get(next.step)?.kind === `act.${act.type}`) merged.add(step);
+  }
+  return merged;
 }
 
 /** The story passes over an act if it has something more important to say. */
