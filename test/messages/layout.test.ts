@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import { pagesOf, spanOfSteps } from '../../src/engine/messages/diagram/diagram';
 import { labelText } from '../../src/engine/messages/diagram/label-text';
 import { diagramAt, nextArrowStep } from '../../src/engine/messages/diagram/live-layout';
-import { stillDiagram } from '../../src/engine/messages/diagram/still-diagram';
 import { textWidth } from '../../src/engine/text/text-width';
 import { act, actAfter, ms, order, p1, p2, p3, runFor } from '../kernel/toy';
 import {
@@ -15,6 +14,7 @@ import {
   options,
   repeating,
   rowTexts,
+  stillDiagram,
   tell,
 } from './talking-toys';
 
@@ -112,12 +112,29 @@ describe('a diagram on paper', () => {
 
   it('has no heading for steps that show nothing', () => {
     const trace = tell(runFor(repeating(booted(), 'clock'), ms(25)), 'hello');
-    const headings = [3, 4, trace.steps.length - 1].map((step, i) => ({ step, text: 'ABC'[i] }));
+    const headings = [3, 4, trace.steps.length - 1].map((step, i) => ({ step, text: () => 'ABC'[i] }));
     expect(rowTexts(drawWhole(still(trace, { headings })))).toEqual(['A', 'C', 'hello: P1 to P2, in flight']);
   });
 
+  it('has no heading for a step that only ends an arrow above it, and numbers the others', () => {
+    const trace = tell(settled(tell(booted(), 'hello')), 'bye');
+    const headings = [3, 4, 5].map((step) => ({ step, text: (number) => `${number}. Step ${step}` }));
+    expect(rowTexts(drawWhole(still(trace, { headings })))).toEqual([
+      '1. Step 3',
+      'hello: P1 to P2',
+      '2. Step 5',
+      'bye: P1 to P2, in flight',
+    ]);
+  });
+
+  it('shows the label of a short bend with the step that ends it', () => {
+    const diagram = still(heldUp(0));
+    const { rows } = drawWhole(diagram, spanOfSteps(diagram, diagram.step, diagram.step));
+    expect(rows.flatMap(textsIn)).toEqual(['slow', 'resumes']);
+  });
+
   it('breaks pages between rows, and never below a heading', () => {
-    const diagram = still(heldUp(9), { headings: [5, 9, 13, 17].map((step) => ({ step, text: 'Part' })) });
+    const diagram = still(heldUp(9), { headings: [5, 9, 13, 17].map((step) => ({ step, text: () => 'Part' })) });
     for (let height = 60; height < 200; height += 13) {
       const pages = pagesOf(diagram, { firstHeight: 40, height });
       const rows = pages.map((page) => drawWhole(diagram, page).rows);

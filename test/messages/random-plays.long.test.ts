@@ -3,11 +3,10 @@ import { entries } from '../../src/cli/entries';
 import { chooseLanes } from '../../src/engine/messages/choose-lanes';
 import { evenColumns } from '../../src/engine/messages/diagram/lanes';
 import { diagramAt, layOut } from '../../src/engine/messages/diagram/live-layout';
-import { stillDiagram } from '../../src/engine/messages/diagram/still-diagram';
 import { exchangeOf } from '../../src/engine/messages/exchange';
 import { problemsOfMessages } from '../scenarios/messages';
 import { played, randomMoves } from '../scenarios/random-play';
-import { drawWhole, options } from './talking-toys';
+import { drawWhole, options, stillDiagram } from './talking-toys';
 
 const setups = [
   ...entries

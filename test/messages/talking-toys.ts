@@ -5,7 +5,9 @@ import { advanceTo, arrivalIn, begin } from '../../src/engine/kernel/run';
 import { draw } from '../../src/engine/messages/diagram/draw';
 import { evenColumns } from '../../src/engine/messages/diagram/lanes';
 import { diagramAt, layOut } from '../../src/engine/messages/diagram/live-layout';
+import { stillDiagramInParts } from '../../src/engine/messages/diagram/still-diagram';
 import { exchangeOf } from '../../src/engine/messages/exchange';
+import { finish } from '../../src/engine/messages/finish';
 import { act, at, ms, order, p1, p2, p3, toy, toySetup } from '../kernel/toy';
 
 const send = (to, text) => ({ type: 'send', to, connection: null, message: { type: 'HINT', text } });
@@ -56,6 +58,7 @@ export const columns = (...groups) =>
 export const options = { ...columns([p1], [p2], [p3]), showsAll: false, t: createTranslator('en') };
 export const exchangeIn = (trace) => exchangeOf(trace, portrait, annotator);
 export const layoutOf = (trace, changes = {}) => layOut(exchangeIn(trace), { ...options, ...changes });
+export const stillDiagram = (...all) => finish(stillDiagramInParts(...all));
 export const drawWhole = (diagram, more = {}) =>
   draw(diagram, { top: 0, bottom: diagram.height, families: [], ...more });
 export const drawn = (trace, changes = {}, step = trace.steps.length) =>

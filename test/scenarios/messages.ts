@@ -6,13 +6,13 @@ import type { Diagram } from '../../src/engine/messages/diagram/diagram';
 import { draw } from '../../src/engine/messages/diagram/draw';
 import { evenColumns } from '../../src/engine/messages/diagram/lanes';
 import { diagramAt, layOut } from '../../src/engine/messages/diagram/live-layout';
-import { stillDiagram } from '../../src/engine/messages/diagram/still-diagram';
 import { undelivered } from '../../src/engine/messages/endings';
 import { exchangeOf } from '../../src/engine/messages/exchange';
 import type { Exchange } from '../../src/engine/messages/exchange-types';
 import type { AnyTrace } from '../../src/engine/runs/any-trace';
 import { textWidth } from '../../src/engine/text/text-width';
 import { problemsOfOrder } from '../messages/rules-of-order';
+import { stillDiagram } from '../messages/talking-toys';
 
 const [phone, paper] = [350, 700];
 

@@ -1,9 +1,10 @@
 import type { ProtocolEntry } from '../kernel/entry';
 import { chooseLanes } from '../messages/choose-lanes';
 import { exchangeOf } from '../messages/exchange';
-import { finish, layOutFigure } from '../messages/figure/figure';
+import { figureInParts } from '../messages/figure/figure';
 import { pictureInParts, pictureWidth } from '../messages/figure/picture';
 import { pictureFile } from '../messages/figure/picture-file';
+import { finish } from '../messages/finish';
 import type { AnyTrace } from '../runs/any-trace';
 import { chaptersWithin } from './report/chapters-within';
 import { clipped, wholeRun } from './step-range';
@@ -19,14 +20,16 @@ export function writeSvg(
   const steps = clipped(trace, range);
   const exchange = exchangeOf(trace, portrait, annotator, steps.to + 1);
   const lanes = chooseLanes(exchange, steps.to);
-  const figure = layOutFigure(exchange, {
-    ...steps,
-    lanes,
-    showsAll: hasEveryStep,
-    families: portrait.families,
-    t: words,
-    width: pictureWidth(lanes),
-    chapters: finish(chaptersWithin({ trace, entry, words }, steps, notes)),
-  });
+  const figure = finish(
+    figureInParts(exchange, {
+      ...steps,
+      lanes,
+      showsAll: hasEveryStep,
+      families: portrait.families,
+      t: words,
+      width: pictureWidth(lanes),
+      chapters: finish(chaptersWithin({ trace, entry, words }, steps, notes)),
+    }),
+  );
   return finish(pictureFile(finish(pictureInParts(figure, { title, rules: { portrait, setup: trace.setup } }))));
 }

@@ -1,4 +1,5 @@
 import { firstIndex } from '../../kernel/first-index';
+import { arrowsIn } from './arrows';
 import type { Draft } from './draft';
 import type { Columns } from './lanes';
 import { floatingInOrder } from './order';
@@ -77,7 +78,9 @@ export function fixedRowsIn({ draft, fixedCount }: Diagram, { top, bottom }: Spa
 }
 
 export const rowsIn = (diagram: Diagram, span: Span): readonly PlacedRow[] => [
-  ...fixedRowsIn(diagram, span).map((row) => placed(diagram.draft, row)),
+  ...fixedRowsIn(diagram, span)
+    .map((row) => placed(diagram.draft, row))
+    .filter(({ top, bottom }) => top < bottom),
   ...diagram.tail.filter(({ top, bottom }) => bottom > span.top && top < span.bottom),
 ];
 
@@ -86,7 +89,8 @@ export function spanOfSteps({ draft, tail, step }: Diagram, from: number, to: nu
   const countUpTo = (last: number): number => firstIndex(draft.touches, (each) => each.step > last);
   const spans: Span[] = draft.touches
     .slice(countUpTo(from - 1), countUpTo(Math.min(to, step)))
-    .map(({ row }) => tail.find((each) => each.row === row) ?? placed(draft, row));
+    .flatMap(({ row }) => withLabel(row, step))
+    .map((row) => tail.find((each) => each.row === row) ?? placed(draft, row));
   if (from <= step && step <= to) spans.push(...tail.filter(({ row }) => row.type === 'wait'));
   if (spans.length === 0) return null;
   return spans.reduce(
@@ -97,6 +101,12 @@ export function spanOfSteps({ draft, tail, step }: Diagram, from: number, to: nu
     },
   );
 }
+
+/** A short bend has its label in the row that it leaves. */
+const withLabel = (row: Row, step: number): readonly Row[] =>
+  row.type === 'late' && !row.repeatsLabel
+    ? [row, ...arrowsIn(row, step).flatMap(({ flight }) => flight.row ?? [])]
+    : [row];
 
 export interface PageRoom {
   readonly top?: number;

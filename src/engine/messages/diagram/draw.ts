@@ -60,7 +60,7 @@ function drawContent(canvas: Canvas, row: Row): string {
     case 'wait':
       return drawWait(canvas, row);
     case 'heading':
-      return drawHeading(canvas, row.text);
+      return drawHeading(canvas, row.text ?? '');
     default:
       return unreachable(row);
   }

@@ -22,7 +22,7 @@ export function rowHeight(row: Row, hasRoomToWrite: boolean): number {
     case 'wait':
       return 20;
     case 'heading':
-      return 24;
+      return row.text === null ? 0 : 24;
     default:
       return unreachable(row);
   }

@@ -68,7 +68,8 @@ export interface WaitRow extends RowPlace, Wait {
 
 export interface HeadingRow extends RowPlace {
   readonly type: 'heading';
-  readonly text: string;
+  /** Null if no row follows it. It then has no height. */
+  text: string | null;
 }
 
 export interface PlacedMark {

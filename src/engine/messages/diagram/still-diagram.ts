@@ -5,12 +5,12 @@ import { markBoxes } from './mark-boxes';
 import { fixAll } from './order';
 import { addDivider, endWait, placeStep, showsStep, skipStep } from './place-step';
 import { bottomOf } from './row-size';
-import { type HeadingRow, type LayoutOptions, needsLabel } from './rows';
+import { type HeadingRow, type LayoutOptions, needsLabel, type Row } from './rows';
 
 export interface StillOptions {
   readonly from: number;
   readonly to: number;
-  /** In the order of their steps. One with no step to show below it is left out. */
+  /** In the order of their steps. One with no row below it is left out. */
   readonly headings?: readonly Heading[];
   /** Each label has the room of a blank, so an exam and its solution have the same rows. */
   readonly hasRoomToWrite?: boolean;
@@ -18,8 +18,8 @@ export interface StillOptions {
 
 export interface Heading {
   readonly step: number;
-  /** A function gets the number of the heading among those that are drawn. */
-  readonly text: string | ((number: number) => string);
+  /** It gets the number of the heading among those that are drawn. */
+  text(number: number): string;
 }
 
 const stepsInPart = 1000;
@@ -32,7 +32,7 @@ export function* stillDiagramInParts(
 ): Generator<void, Diagram> {
   const draft = emptyDraft(exchange, { ...options, isStill: true, hasRoomToWrite });
   const ahead = [...headings];
-  let headingCount = 0;
+  const placed = new Map<Row, Heading>();
   for (const step of exchange.steps.slice(0, Math.min(exchange.length, to + 1))) {
     if (step.index % stepsInPart === 0) yield;
     draft.step = step.index;
@@ -44,21 +44,24 @@ export function* stillDiagramInParts(
     const [heading] = ahead;
     if (heading !== undefined && heading.step <= step.index && showsStep(draft, step)) {
       endWait(draft, step.at);
-      headingCount += 1;
-      const text = typeof heading.text === 'string' ? heading.text : heading.text(headingCount);
-      addDivider<HeadingRow>(draft, { type: 'heading', text });
+      placed.set(addDivider<HeadingRow>(draft, { type: 'heading', text: null }), heading);
       ahead.shift();
     }
     placeStep(draft, step);
   }
   fixAll(draft);
+  nameHeadings(draft, placed);
   fitRows(draft);
   return diagramOf(draft, snapshotOf(draft));
 }
 
-export function stillDiagram(exchange: Exchange, options: LayoutOptions, still: StillOptions): Diagram {
-  const parts = stillDiagramInParts(exchange, options, still);
-  for (let part = parts.next(); ; part = parts.next()) if (part.done) return part.value;
+/** The steps of a chapter may only end arrows that stand above its heading. */
+function nameHeadings({ rows }: Draft, headings: ReadonlyMap<Row, Heading>): void {
+  let number = 0;
+  for (const [i, row] of rows.entries()) {
+    if (row.type !== 'heading' || (rows[i + 1]?.type ?? 'heading') === 'heading') continue;
+    row.text = headings.get(row)?.text(++number) ?? null;
+  }
 }
 
 /** Rows have swapped and marks have become bars, so some rows now need more or less height. */

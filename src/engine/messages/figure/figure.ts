@@ -43,17 +43,6 @@ export function* figureInParts(exchange: Exchange, options: FigureOptions): Gene
   return { ...options, diagram };
 }
 
-export const layOutFigure = (exchange: Exchange, options: FigureOptions): Figure =>
-  finish(figureInParts(exchange, options));
-
-/** Does work in parts without a pause. */
-export function finish<T>(work: Iterator<unknown, T>): T {
-  for (;;) {
-    const { done, value } = work.next();
-    if (done) return value;
-  }
-}
-
 export const isEvent = ({ type }: DrawnRow): boolean => type !== 'heading' && type !== 'wait';
 
 function headingsOf({ chapters = [], isExam, t, ...range }: FigureOptions): readonly Heading[] {
