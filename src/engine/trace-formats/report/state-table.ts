@@ -45,15 +45,15 @@ export function stateTable(run: ReportedRun, world: AnyWorld, title: string): re
 export function diskTable(run: ReportedRun, world: AnyWorld, title: string): readonly Block[] {
   const columns = filled(diskColumns(run, world, Number.POSITIVE_INFINITY));
   const rows = world.processes.flatMap(({ id }, i) =>
-    hasText(cellsAt(columns, i)) ? row(nameIn(world, id), cellsAt(columns, i)) : [],
+    isAnyFilled(cellsAt(columns, i)) ? row(nameIn(world, id), cellsAt(columns, i)) : [],
   );
   return rows.length === 0 ? [] : [headOf(title, columns), ...rows];
 }
 
 const placesIn = ({ entry }: ReportedRun, world: AnyWorld): readonly Place[] =>
   world.processes.map((process) => entry.story.place(process, world));
-const hasText = (cells: readonly RichText[]): boolean => cells.some(({ length }) => length > 0);
-const filled = (columns: readonly Column[]): readonly Column[] => columns.filter(({ cells }) => hasText(cells));
+const isAnyFilled = (cells: readonly RichText[]): boolean => cells.some(({ length }) => length > 0);
+const filled = (columns: readonly Column[]): readonly Column[] => columns.filter(({ cells }) => isAnyFilled(cells));
 const cellsAt = (columns: readonly Column[], i: number): readonly RichText[] =>
   columns.map(({ cells }) => cells[i] ?? '');
 const headOf = (title: string, columns: readonly Column[]): Block => ({
