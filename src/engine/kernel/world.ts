@@ -178,6 +178,10 @@ export function positionOf<P extends ProtocolTypes>(world: World<P>, id: Process
 export const processOf = <P extends ProtocolTypes>(world: World<P>, id: ProcessId): Process<P> | undefined =>
   world.processes[positionOf(world, id)];
 
+/** Whether the link is cut in this direction. */
+export const isCut = <P extends ProtocolTypes>(world: World<P>, from: ProcessId, to: ProcessId): boolean =>
+  world.links[positionOf(world, from)]?.[positionOf(world, to)]?.cut === true;
+
 export const hasCutLink = ({ links }: World<ProtocolTypes>): boolean => links.some((row) => row.some(({ cut }) => cut));
 
 /**

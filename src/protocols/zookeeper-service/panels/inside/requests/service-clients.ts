@@ -3,7 +3,7 @@ import { actorOf } from '../../../../../engine/kernel/run';
 import { messageOf } from '../../../../../engine/kernel/step-event';
 import type { Step } from '../../../../../engine/kernel/trace';
 import { at, last } from '../../../../../engine/kernel/vector';
-import { nameIn, type Process, processOf } from '../../../../../engine/kernel/world';
+import { isCut, nameIn, type Process, processOf } from '../../../../../engine/kernel/world';
 import type { SheetMoment } from '../../../../../ui/views/inside/sheet';
 import { shortened } from '../../../../zookeeper/model/data/txn-text';
 import type { ServerContext } from '../../../../zookeeper/model/state';
@@ -23,7 +23,7 @@ import { modeOf } from '../../../model/server/four-letter-words';
 import { linksOf, servingOf } from '../../../model/server/turn';
 import { clientOf, clientsIn } from '../../../model/servers-only';
 import type { Service } from '../../../model/state';
-import { isCut, lastServerOf } from '../client-link';
+import { lastServerOf } from '../client-link';
 
 type Moment = SheetMoment<Service>;
 

@@ -1,7 +1,7 @@
 import type { ProcessId } from '../../../../../engine/kernel/ids';
 import { mapEntries } from '../../../../../engine/kernel/persistent-map';
 import { at, lowerBound, toArray } from '../../../../../engine/kernel/vector';
-import { isRunning, nameIn, positionOf, processOf, type World } from '../../../../../engine/kernel/world';
+import { isCut, isRunning, nameIn, processOf, type World } from '../../../../../engine/kernel/world';
 import type { SheetMoment } from '../../../../../ui/views/inside/sheet';
 import type { ServerContext } from '../../../../zookeeper/model/state';
 import { worldAfterStep } from '../../../../zookeeper/panels/inside/recovery-steps';
@@ -115,5 +115,5 @@ function faultOf(world: World<Service>, client: ProcessId, server: ProcessId): S
   const process = processOf(world, client);
   if (!isRunning(process)) return 'down';
   if (process.status === 'paused') return 'paused';
-  return world.links[positionOf(world, client)]?.[positionOf(world, server)]?.cut ? 'cutOff' : null;
+  return isCut(world, client, server) ? 'cutOff' : null;
 }

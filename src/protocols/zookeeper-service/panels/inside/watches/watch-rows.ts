@@ -5,7 +5,7 @@ import type { Facts } from '../../../../../engine/kernel/protocol';
 import { actorOf } from '../../../../../engine/kernel/run';
 import { messageOf } from '../../../../../engine/kernel/step-event';
 import type { Step } from '../../../../../engine/kernel/trace';
-import { isRunning, nameIn, type Process, processOf, type World } from '../../../../../engine/kernel/world';
+import { isCut, isRunning, nameIn, type Process, processOf, type World } from '../../../../../engine/kernel/world';
 import type { ServerContext } from '../../../../zookeeper/model/state';
 import { underWay } from '../../../../zookeeper/panels/inside/requests/under-way';
 import { type WatchKind, watchKinds } from '../../../model/calls';
@@ -14,7 +14,7 @@ import { watchedPaths } from '../../../model/client/watches';
 import { linkAt, servingOf } from '../../../model/server/turn';
 import { clientOf, clientsIn, serverCount, serverOf } from '../../../model/servers-only';
 import type { Service } from '../../../model/state';
-import { isCut, lastServerOf } from '../client-link';
+import { lastServerOf } from '../client-link';
 
 /** A client and a server. A client that has moved has a second row, as long as its old server keeps its watches. */
 export interface WatchRow {

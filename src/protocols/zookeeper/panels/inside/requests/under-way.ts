@@ -1,5 +1,5 @@
-import { unordered } from '../../../../../engine/kernel/agenda';
 import type { ConnectionId, ProcessId } from '../../../../../engine/kernel/ids';
+import { inFlight } from '../../../../../engine/kernel/intervene';
 import type { ProtocolTypes } from '../../../../../engine/kernel/protocol';
 import { isRunning, type World } from '../../../../../engine/kernel/world';
 
@@ -11,10 +11,9 @@ export interface UnderWay<P extends ProtocolTypes> {
 }
 
 /** The messages that travel, or wait at a cut or for a paused process. The oldest comes first. */
-export function underWay<P extends ProtocolTypes>({ agenda, links, processes }: World<P>): readonly UnderWay<P>[] {
-  const unread = processes.flatMap((process) => (isRunning(process) ? process.waiting : []));
-  const held = links.flatMap((row) => row.filter(({ held }) => held.length > 0)).flatMap(({ held }) => held);
-  return [...unread, ...held, ...unordered(agenda)]
+export function underWay<P extends ProtocolTypes>(world: World<P>): readonly UnderWay<P>[] {
+  const unread = world.processes.flatMap((process) => (isRunning(process) ? process.waiting : []));
+  return [...unread, ...inFlight(world)]
     .filter((item) => item.type === 'arrive')
     .sort((a, b) => a.sentAt - b.sentAt || a.id - b.id)
     .flatMap(({ from, to, parcel }) => (parcel.type === 'message' ? [{ ...parcel, from, to }] : []));

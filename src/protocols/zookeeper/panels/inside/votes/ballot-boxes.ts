@@ -1,5 +1,5 @@
 import { type ProcessId, processId } from '../../../../../engine/kernel/ids';
-import { positionOf, processOf } from '../../../../../engine/kernel/world';
+import { isCut, processOf } from '../../../../../engine/kernel/world';
 import type { SheetMoment } from '../../../../../ui/views/inside/sheet';
 import { contextOf, type Server } from '../../../explain/ensemble';
 import { quorumSize } from '../../../model/quorum-verifier';
@@ -55,8 +55,7 @@ function boxOf(server: Server, { world, before }: Worlds): BallotBox {
     const [ballot = null, old] = [ballots[voter], earlier?.[voter]];
     const isNew = ballot !== null && (old === undefined || !isSame(old, ballot));
     const isSwitch = isNew && old?.electionEpoch === ballot.electionEpoch && old.leader !== ballot.leader;
-    const isCut = Boolean(world.links[positionOf(world, voter)]?.[positionOf(world, id)]?.cut);
-    return { voter, ballot, isNew, replaced: isSwitch ? old.leader : null, isCut };
+    return { voter, ballot, isNew, replaced: isSwitch ? old.leader : null, isCut: isCut(world, voter, id) };
   });
   return {
     ...counted,
