@@ -2,12 +2,14 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, it } from 'vitest';
 import { afterRandomPresses, playOf } from '../../../../../test/play/random-presses';
+import { sandbox, written } from '../../../../../test/rules/fixture';
 import { entries } from '../../../../cli/entries';
 import { shippedScenarios } from '../../../../cli/shipped';
 import { languages } from '../../../../engine/i18n/languages';
 import { createTranslator, provideTexts } from '../../../../engine/i18n/translator';
 import { WordsContext } from '../../../../engine/i18n/use-words';
 import { valuesNamedIn } from '../../../../engine/i18n/values-named-in';
+import { provideSandbox } from '../../../../engine/kernel/decision';
 import { at } from '../../../../engine/kernel/vector';
 import { runUpTo } from '../../../../engine/runs/selectors';
 import { perform } from '../../../../engine/scenario/play';
@@ -109,6 +111,20 @@ describe('every sheet is true and legible', () => {
   ])('after random presses with %s', async (setup) => {
     const { trace } = playOf((await afterRandomPresses(setup, 1)).getState());
     expect(faultsIn(trace, 8)).toEqual([]);
+  });
+
+  it.each([
+    ['commitsProposal', 'return acks.length > 0', 'S3', 'The request processors'],
+    ['voteBeats', 'return theirs.id < mine.id', 'S1', 'until a majority has logged it'],
+  ])('with a rule %s by the user', (rule, body, leader, heading) => {
+    provideSandbox(sandbox);
+    const code = JSON.stringify({ [rule]: written(rule, body) });
+    const { trace } = typed(`servers: 3\ncode: ${code}`, 'S2 create /a "1"; run settled');
+    expect(faultsIn(trace, 8)).toEqual([]);
+    const end = momentAt(trace, trace.steps.length - 1, trace.head.world.now, null);
+    const [ofVotes, ofRequests] = ofEnsemble.sheets.map((sheet) => drawn(sheet, end, variants[0]));
+    expect(ofVotes).toContain(`decided for ${leader}`);
+    expect(ofRequests).toContain(heading);
   });
 
   it('with 25 servers', () => {
