@@ -4,8 +4,10 @@ export interface ViewFacts {
   readonly key: string;
   /** A `low` view fits below the cards even on a phone. A `tall` one takes their place in a lesson. */
   readonly height?: 'low' | 'tall';
-  /** On a phone, it also takes the place of the cards in Play. */
-  readonly replacesPhoneStage?: boolean;
+  /** Its text shrinks with its room, so it gets more: on a phone and in a talk, the place of the cards. */
+  readonly isScaled?: boolean;
+  /** Its headings could answer a prediction, so a stop shows it only afterwards. */
+  readonly statesRules?: boolean;
   /** It also serves as the slider. A screen without tabs draws it as a part of the stage, below the disks. */
   readonly isTimeLine?: boolean;
   /** It shows one role at a time. */
@@ -38,7 +40,7 @@ const rows = {
     printsWithoutStage: true,
     printsAllSteps: true,
   },
-  inside: { key: '7', height: 'tall', replacesPhoneStage: true },
+  inside: { key: '7', height: 'tall', isScaled: true, statesRules: true },
 } satisfies Record<string, ViewFacts>;
 
 export type ViewName = keyof typeof rows;

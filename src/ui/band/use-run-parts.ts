@@ -4,6 +4,7 @@ import { rulesOffText } from '../../engine/story/rules-off';
 import { factsOfView } from '../../engine/story/view-facts';
 import { useChosenView } from '../../state/page/chosen-view';
 import { useIsViewFull } from '../../state/page/full-view';
+import { usePresenting } from '../../state/page/talk/presenting';
 import { usePlayer } from '../../state/player/use-player';
 import { useAsked } from '../caption/asking';
 import { useSummaryWidth } from '../caption/run-end';
@@ -27,11 +28,13 @@ export function useRunParts(kind: Kind, hasTabs = true): Parts {
   const summary = useSummaryWidth();
   const full = useFullParts();
   const alone = usePartsWithoutStage();
+  const isPresenting = usePresenting((now) => now.isOn);
+  const { isScaled } = factsOfView(name);
   if (full !== null && hasTabs) return full;
-  if (alone !== null && kind === 'phone' && factsOfView(name).replacesPhoneStage)
-    return { ...alone, isViewTheStage: true };
+  if (alone !== null && isScaled && (kind === 'phone' || isPresenting)) return { ...alone, isViewTheStage: true };
+  const messages = isScaled ? 'low' : true;
   // The disks explain what the main view shows.
-  return { ...stageParts, cards: name === mainView ? 'whole' : 'fitting', summary, view };
+  return { ...stageParts, messages, cards: name === mainView ? 'whole' : 'fitting', summary, view };
 }
 
 /** The parts of a run whose view fills the screen, or null. */

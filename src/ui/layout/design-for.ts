@@ -20,6 +20,7 @@ export function designFor(kind: LayoutKind, box: RunBox, parts: Parts): Design {
       heights: { ...design.heights, quorum: 56 },
       shortcuts: { ...design.shortcuts, isOwnRow: true },
     };
+  if (parts.isViewTheStage) return { ...design, shortcuts: { ...design.shortcuts, isOwnRow: true } };
   if (parts.claim) return design;
   const sized = kind === 'projector' ? forCards(design, box, parts) : design;
   const wanted = parts.hasExtraRow ? withExtraRow(sized) : sized;

@@ -90,6 +90,8 @@ it('a stop hides a sheet before the answer, and in a run that lacks it', ({ onTe
     insideLoaders.set('zookeeper', async () => ofEnsemble);
     onTestFinished(() => void insideLoaders.delete('zookeeper'));
   }
+  expect(pictureFor(ensemble, 'inside', true)).toBe('logs');
+  expect(pictureFor(ensemble, 'inside', false)).toBe('inside');
   expect(pictureFor(ensemble, 'inside catch-up', true)).toBe('logs');
   expect(pictureFor(ensemble, 'inside catch-up', false)).toBe('inside catch-up');
   expect(pictureFor(ensemble, 'inside sessions', false)).toBe('disks');

@@ -40,7 +40,7 @@ export function InsideView({ box: { width, height }, sheet: pinned }: ViewProps)
   const font = useStoryMeasures().kind === 'projector' ? 24 : 18;
   const beside = canvasIn(width - column.width * font, height);
   const below = canvasIn(width, pinned ? height : height - row.height * font);
-  const isBeside = beside.textSize > below.textSize;
+  const isBeside = !pinned && beside.textSize > below.textSize;
   const isMenu = isBeside ? height < column.height * font : width < row.width * font;
   const grid = isBeside ? `100% / ${column.width}em 1fr` : `${pinned ? '' : `${row.height}em`} 1fr / 100%`;
   return (

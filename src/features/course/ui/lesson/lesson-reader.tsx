@@ -4,13 +4,14 @@ import type { Link } from '../../../../engine/lessons/lesson';
 import { projected, textOf, titleOf } from '../../../../engine/lessons/lesson-text';
 import type { PerformedLesson, PerformedStop } from '../../../../engine/lessons/perform-lesson';
 import { isAsking, stopsInSight } from '../../../../engine/lessons/position';
+import { factsOfView } from '../../../../engine/story/view-facts';
 import { presenting } from '../../../../state/page/talk/presenting';
 import { PageProvider, usePage } from '../../../../state/page/use-page';
 import { Button } from '../../../../ui/controls';
 import { useStoryMeasures } from '../../../../ui/layout/use-story';
 import { PagesAhead } from '../pdf/pages-ahead';
 import { PdfPage, PdfText } from '../pdf/pdf-page';
-import { StopPicture, type StopPictureProps } from '../picture/stop-picture';
+import { pictureOf, StopPicture, type StopPictureProps } from '../picture/stop-picture';
 import type { StageRoom } from '../picture/stop-stage';
 import { useStopPage } from '../picture/use-stop-page';
 import { SlideText } from '../present/slide-text';
@@ -34,7 +35,7 @@ export interface LessonReaderProps {
   readonly children?: ReactNode;
 }
 
-/** On a phone, the picture has the same height at every stop. So it never grows over the text that is being read. */
+/** On a phone, the picture has this height, unless its stop is `data-tall`. So it never grows over the text that is being read. */
 const pinnedHeight = 440;
 /** The headline and the controls take the rest. */
 const pinnedStage: StageRoom = { height: pinnedHeight - 122 };
@@ -64,6 +65,10 @@ export function LessonReader(props: LessonReaderProps): JSX.Element {
     setChoices({ ...choices, [at]: choice });
     goTo(at);
   };
+  const isTall = (at: number): boolean | undefined => {
+    const each = lesson.stops[at];
+    return each && factsOfView(pictureOf(each, isTurnedBy(each, choices[at]), kind)).isScaled;
+  };
   return (
     <main className="lesson" style={{ '--pinned': pinnedHeight } as CSSProperties} data-testid="lesson">
       <article ref={text} className="lesson-text">
@@ -84,7 +89,12 @@ export function LessonReader(props: LessonReaderProps): JSX.Element {
             key={i}
             value={{ names: namesIn(each), follow, point: (name) => point(i === stop ? name : null) }}
           >
-            <section data-stop={i + 1} aria-current={i === stop ? 'step' : undefined} onClickCapture={() => goTo(i)}>
+            <section
+              data-stop={i + 1}
+              data-tall={isTall(i)}
+              aria-current={i === stop ? 'step' : undefined}
+              onClickCapture={() => goTo(i)}
+            >
               <StopSection stop={each} choice={choices[i]} choose={(choice) => choose(i, choice)} />
               {each.page !== undefined && <PdfText pdf={lesson.pdf} page={each.page} />}
             </section>
@@ -95,7 +105,7 @@ export function LessonReader(props: LessonReaderProps): JSX.Element {
           {!isWaiting && children}
         </footer>
       </article>
-      <div className="lesson-side">
+      <div className="lesson-side" data-tall={isTall(shown)}>
         <PagesAhead lesson={lesson} at={stop} />
         {present?.hasNoRun && (
           <div className="lesson-slide" inert>

@@ -135,7 +135,7 @@ function RunPicture({
   );
 }
 
-function pictureOf(stop: PerformedStop, isTurned: boolean, kind: Kind): Picture {
+export function pictureOf(stop: PerformedStop, isTurned: boolean, kind: Kind): Picture {
   const stretch = stretchOf(stop, isTurned);
   // On a projector, the options stand in the place of the time line.
   return factsOfView(stop.picture).isTimeLine && kind === 'projector' && stop.kind === 'predict'

@@ -23,10 +23,9 @@ export const viewBelow = (entry: ProtocolEntry, picture: Picture): ViewName | nu
 export function pictureFor(entry: ProtocolEntry, picture: Picture, isSealed = false): Picture {
   const sheet = sheetNameIn(picture);
   if (sheet !== null && !offersSheet(entry, sheet)) return 'disks';
-  // The heading of a sheet states the rule that a prediction asks for.
-  if (sheet !== null && isSealed) return pictureFor(entry, entry.mainView ? 'disks' : 'logs');
   const view = viewOf(picture);
-  return view === null || offeredViews(entry).includes(view) ? picture : 'disks';
+  if (view !== null && !offeredViews(entry).includes(view)) return 'disks';
+  return isSealed && factsOfView(view).statesRules ? pictureFor(entry, entry.mainView ? 'disks' : 'logs') : picture;
 }
 
 /** What the reader can see in backticks. */

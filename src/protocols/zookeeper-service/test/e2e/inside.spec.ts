@@ -30,3 +30,20 @@ test('on a phone, seven tabs fit, and Inside replaces the cards but not their bu
   await page.getByTestId('view-logs').click();
   await expect(stage(page)).toBeVisible();
 });
+
+const lesson = '/#lesson=electing-a-leader&stop=ballot-boxes';
+
+for (const { name, link, width, height, least, isPresented } of [
+  { name: 'Play on a low laptop', link: counted, width: 1366, height: 650, least: 13 },
+  { name: 'a lesson on a low laptop', link: lesson, width: 1366, height: 650, least: 13 },
+  { name: 'a lesson on a phone', link: lesson, width: 390, height: 844, least: 13 },
+  { name: 'a presented run', link: counted, width: 1280, height: 720, least: 15, isPresented: true },
+])
+  test(`the text of a sheet has ${least} px in ${name}`, async ({ page }) => {
+    await page.setViewportSize({ width, height });
+    await page.goto(link);
+    if (isPresented) await page.getByRole('button', { name: 'Present', exact: true }).click();
+    const label = page.getByTestId('inside').getByText('from S1', { exact: true });
+    const pixels = (text) => Number(text.getAttribute('font-size')) * text.getScreenCTM().a;
+    await expect.poll(() => label.evaluate(pixels)).toBeGreaterThanOrEqual(least);
+  });
