@@ -91,7 +91,8 @@ export function LessonReader(props: LessonReaderProps): JSX.Element {
           >
             <section
               data-stop={i + 1}
-              data-tall={isTall(i)}
+              // An answer must not push its options out of sight.
+              data-tall={each.kind === 'predict' ? undefined : isTall(i)}
               aria-current={i === stop ? 'step' : undefined}
               onClickCapture={() => goTo(i)}
             >
