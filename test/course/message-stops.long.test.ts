@@ -72,7 +72,7 @@ it.each([
   ['all-or-nothing/phase-2', 'ACK', 3],
   ['third-phase/can-commit', 'VOTE YES', 3],
   ['third-phase/pre-commit', 'ACK', 3],
-  ['third-phase/do-commit', 'ACK', 3],
+  ['third-phase/do-commit', 'ACK', 6],
   ['choosing-one-value/phase-1', 'Promise', 2],
   ['path-of-a-write/acks', 'PROPOSAL', 4],
   ['path-of-a-write/observer', 'INFORM', 1],
@@ -83,6 +83,7 @@ it.each([
 });
 
 it.each([
+  ['all-or-nothing/phase-2', /VOTE YES.*COMMIT.*ACK/],
   ['path-of-a-write/commit', /REQUEST.*PROPOSAL.*ACK.*COMMIT/],
   ['choosing-one-value/ask-first', /Accepted 1: x.*crash.*Prepare 2/],
   ['choosing-one-value/all-of-paxos', /Prepare.*Promise.*Accept.*learns/],

@@ -59,6 +59,13 @@ describe('the sequence diagram', () => {
     expect(behind.filter(({ stroke }) => stroke !== 'line')).toHaveLength(lineCount);
   });
 
+  it('labels answers beside a dot if all of them bend', () => {
+    const answered = runFor(tell(booted(), 'beg', [p2, p3]), ms(15));
+    const { rows } = drawn(settled(act(answered, { type: 'crash', process: p1 })));
+    const [{ x, width }] = rows.find(({ text }) => text.endsWith('ends below')).targets;
+    expect(options.lanes[1].x - x - width).toBeLessThan(20);
+  });
+
   it('gives a row only to a long wait', () => {
     const paused = actAfter(order(booted(), p1), ms(20), { type: 'pause', process: p1 });
     const trace = actAfter(paused, ms(2000), { type: 'resume', process: p1 });

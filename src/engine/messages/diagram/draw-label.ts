@@ -19,7 +19,7 @@ const blankWidthFor = (text: string): number =>
 export function drawLabel(canvas: Canvas, row: ArrowRow | LateRow, arrows: readonly Arrow[]): void {
   const { draft, y, shapes } = canvas;
   const { label, send } = row;
-  const [beside, towards] = labelLanes(canvas, row);
+  const [beside, towards] = labelLanes(canvas, row, arrows);
   const place = (width: number, height: number): Rectangle => {
     const x = keptInside(draft, towards.x > beside.x ? beside.x + laneGap : beside.x - laneGap - width, width);
     const box = { x, y: y - 5 - height, width, height };
@@ -44,9 +44,15 @@ export function drawLabel(canvas: Canvas, row: ArrowRow | LateRow, arrows: reado
   canvas.signs.add('refusal');
 }
 
-/** The label of several answers stands beside their receiver. Once its row is fixed, it stays where it is. */
-function labelLanes({ draft, step }: Canvas, row: ArrowRow | LateRow): readonly [Track, Track] {
+/** The label of several answers stands beside their receiver. More answers do not move that of a fixed row. */
+function labelLanes(
+  { draft, step }: Canvas,
+  row: ArrowRow | LateRow,
+  arrows: readonly Arrow[],
+): readonly [Track, Track] {
   if (row.type === 'late') return row.labelLanes;
+  // If all messages bend, the row has nothing but their dots.
+  if (arrows[0] && arrows.every(({ fate }) => fate === 'later')) return [arrows[0].from, arrows[0].to];
   const last = draft.isStill ? step : Math.min(step, row.fixedAt);
   const flights = [...row.flights, ...row.former].filter(({ since, until }) => since <= last && last < until);
   const receiver = flights[1]?.to;

@@ -1,4 +1,4 @@
-import { type Span, spanOfSteps } from '../../../engine/messages/diagram/diagram';
+import { rowsIn, type Span, spanOfSteps } from '../../../engine/messages/diagram/diagram';
 import { diagramAt, type Layout } from '../../../engine/messages/diagram/live-layout';
 import { sizes } from '../../../engine/messages/diagram/shapes';
 import type { Exchange } from '../../../engine/messages/exchange-types';
@@ -10,7 +10,7 @@ export type Stretch = NonNullable<ViewProps['stretch']>;
 
 /**
  * The rows of a stretch in the diagram at its end. If it draws nothing, those that have led to it. It reads no later step.
- * If `height` allows, they begin earlier: with the last request or fault, and where the messages that arrive were sent.
+ * As far as `height` allows, they begin earlier: with the last request or fault, and where the messages that arrive were sent.
  */
 export function rowsOfStretch(exchange: Exchange, layout: Layout, stretch: Stretch, height: number): Span {
   const to = stepAt(exchange.trace, stretch.to);
@@ -19,10 +19,14 @@ export function rowsOfStretch(exchange: Exchange, layout: Layout, stretch: Stret
   const openingOf = (step: number): number => firstStepOf(exchange, step + 1, step);
   const start = firstStepOf(exchange, stepAt(exchange.trace, stretch.from) + 1, to);
   const from = topFrom(start) === undefined ? openingOf(to) : start;
-  const earlier = [openingOf(from), from]
-    .flatMap((step) => topFrom(firstSendOf(exchange, step, to)) ?? [])
-    .filter((top) => sizes.namesHeight + diagram.height - top < height);
-  return { top: Math.min(topFrom(from) ?? 0, ...earlier), bottom: diagram.height };
+  const highest = Math.max(
+    topFrom(firstSendOf(exchange, openingOf(from), to)) ?? 0,
+    sizes.namesHeight + diagram.height - height + 1,
+  );
+  const earlier = rowsIn(diagram, { top: highest, bottom: diagram.height }).find(
+    ({ top, row }) => top >= highest && row.type !== 'late',
+  );
+  return { top: Math.min(topFrom(from) ?? 0, earlier?.top ?? diagram.height), bottom: diagram.height };
 }
 
 const firstSendOf = ({ steps }: Exchange, from: number, to: number): number =>
