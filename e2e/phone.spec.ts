@@ -136,7 +136,7 @@ test('the phase and the terms of a commit protocol stay readable', async ({ page
       [inner, outer],
     );
   for (const [phase, term] of [
-    ['A transfer', 'C: coordinator'],
+    ['Phase 1: CanCommit', 'C: coordinator'],
     ['Phase 1: CanCommit', 'P: participant'],
   ] as const) {
     await page.getByRole('button', { name: 'Next sentence' }).tap();

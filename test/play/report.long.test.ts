@@ -50,6 +50,11 @@ it('begins at the first act of the user, and tells all repairs at once', async (
   expect(report).not.toContain('For comparison');
 });
 
+it('says that a participant has aborted, also if it was never asked', async () => {
+  const report = await reportText(played('protocol: two-phase-commit', 'split wait write wait restore wait'));
+  expect(report.split('| after step').at(-1)).toMatch(/P3 \| aborted/);
+});
+
 it('tells equal acts on several links once', async () => {
   const report = await reportText(played('protocol: raft', 'wait', 'slow S1 S2 5x; slow S1 S3 5x; slow S1 S4 5x'));
   expect(report.split('\n## ')[0].match(/^\*\*.*/gm)).toEqual([expect.stringContaining('from S1 take 5 times')]);

@@ -36,7 +36,8 @@ export const shownTransaction = (process: CommitProcess, world: World<AtomicComm
 
 /** Its state in the newest transaction, unless it still works on an earlier one. Null if it does not run. */
 export function shownState(process: CommitProcess, world: World<AtomicCommit>): string | null {
-  const [state, newer] = [placeOf(process), newerTransaction(process, world)];
+  const state = placeOf(process);
+  const newer = state === 'idle' ? shownTransaction(process, world) : newerTransaction(process, world);
   if (state === null || newer === null) return state;
   if (!isParticipant(process)) return 'initial';
   return decisionIn(process.disk.stable.log, newer) === 'abort' ? 'aborted' : 'idle';

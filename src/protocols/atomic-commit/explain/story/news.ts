@@ -1,7 +1,7 @@
 import { processId, type StepIndex } from '../../../../engine/kernel/ids';
 import { at } from '../../../../engine/kernel/vector';
 import { wordTerm } from '../../../../engine/kernel/word-term';
-import { isRunning, nameIn, processOf } from '../../../../engine/kernel/world';
+import { nameIn, processOf } from '../../../../engine/kernel/world';
 import { about } from '../../../shared/story';
 import { participantOf } from '../../model/processes';
 import { isTwoPhase } from '../../model/variants';
@@ -64,7 +64,10 @@ function transfer(past: CommitPast, { tx }: Course): Claim | null {
   };
   const next = ifCrashes(past, participants.at(-1) ?? request.payer);
   return claimOf('transfer', request.payer, values, {
-    ...{ chapter: chapter('transfer'), about: about(coordinator, ...participants), next, terms: termsOf(past) },
+    chapter: chapter('votes', { phases: isTwoPhase(past.setup.config) ? 2 : 3 }),
+    about: about(coordinator, ...participants),
+    next,
+    terms: termsOf(past),
   });
 }
 
@@ -73,10 +76,7 @@ function vote(past: CommitPast, reached: Milestone, before: readonly Milestone[]
   const { config, rulesOff } = past.setup;
   const { coordinator, participants, variant } = config;
   const names = { name: nameIn(past, process), coordinator: nameIn(past, coordinator) };
-  const phases = isTwoPhase(config) ? 2 : 3;
-  const isOpening =
-    isRunning(processOf(past.head.world, coordinator)) && before.every(({ milestone }) => milestone !== 'voted');
-  const more = { chapter: isOpening ? chapter('votes', { phases }) : null, about: about(process, coordinator) };
+  const more = { about: about(process, coordinator) };
   const same = before.filter((each) => each.milestone === 'voted' && each.facts.vote === facts.vote);
   if (facts.vote === 'NO') {
     const reason = rulesIn(at(past.steps, step)).get('vote-no')?.reason;

@@ -355,12 +355,15 @@ describe('the story of a transaction', () => {
     expect(next && isWhatIf(next) ? [textOf(next.asks), ...next.commands] : next).toEqual([question, command]);
   });
 
-  it('begins the votes and PreCommit of a transfer only once', () => {
+  it('begins phase 1 with the request, and PreCommit only once', () => {
     for (const trace of shipped) {
-      const titles = chaptersOf(tell(trace, story).scenes).map(({ title }) => title?.id ?? '');
-      const own = titles.slice(titles.lastIndexOf('atomic-commit.story.chapter.transfer'));
-      for (const phase of ['votes', 'precommit'])
-        expect(own.filter((id) => id === `atomic-commit.story.chapter.${phase}`).length).toBeLessThan(2);
+      const chapters = chaptersOf(tell(trace, story).scenes);
+      const is =
+        (phase) =>
+        ({ title }) =>
+          title?.id === `atomic-commit.story.chapter.${phase}`;
+      for (const { scenes } of chapters.filter(is('votes'))) expect(scenes[0].claim.kind).toBe('transfer');
+      expect(chapters.slice(chapters.findLastIndex(is('votes'))).filter(is('precommit')).length).toBeLessThan(2);
     }
   });
 
