@@ -66,6 +66,10 @@ describe('the sheet Sessions', () => {
     });
   });
 
+  it('says why a client does not reconnect', () => {
+    expect(['S1', 'S2'].map((name) => rowsAfter(`crash ${name}\nrun 1s`).at(-1).fault)).toEqual(['noServer', null]);
+  });
+
   it('shows a local session only for the chosen server', () => {
     const moment = momentsOf(`${cluster}\nconfig: {localSessionsEnabled: true}`, 'run 2s').at(-1);
     expect(sessionsOf(moment).rows).toEqual([]);

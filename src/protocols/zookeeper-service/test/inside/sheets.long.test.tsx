@@ -115,7 +115,7 @@ describe('every sheet is true and legible', () => {
 
   it.each([
     ['commitsProposal', 'return acks.length > 0', 'S3', 'The request processors'],
-    ['voteBeats', 'return theirs.id < mine.id', 'S1', 'until a majority has logged it'],
+    ['voteBeats', 'return theirs.id < mine.id', 'S1', 'for ACKs from a majority'],
   ])('with a rule %s by the user', (rule, body, leader, heading) => {
     provideSandbox(sandbox);
     const code = JSON.stringify({ [rule]: written(rule, body) });

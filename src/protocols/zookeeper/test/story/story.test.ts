@@ -131,7 +131,7 @@ describe('the story of a ZooKeeper run', () => {
       ...returns,
     );
     expect(said[said.indexOf('S6 needs a snapshot.') + 1]).toBe(
-      'Its last zxid is 2.0, and the log of S5 does not cover that.',
+      'Its last zxid is 2.0, and S5 cannot send a DIFF from there.',
     );
   });
 

@@ -18,10 +18,10 @@ export const sumText = (t: Translate, { heardAt, timeout, isInherited }: Session
   });
 
 /** What is special about a session, or the empty text. */
-export function remarkText(t: Translate, { state, heardBy, fault, isLocal, server }: SessionRow): string {
-  if (state !== 'open') return t(`inside-sessions.state.${state}`);
+export function remarkText(t: Translate, { state, heardBy, fault, isLocal, server, client }: SessionRow): string {
+  if (state !== 'open') return t(`inside-sessions.remark.${state}`, { client });
   if (heardBy !== null) return t('inside-sessions.heardBy', { server: heardBy });
-  if (fault !== null) return t(`inside-sessions.fault.${fault}`);
+  if (fault !== null) return t(`inside-sessions.fault.${fault}`, { client });
   return isLocal ? t('inside-sessions.local', { server }) : '';
 }
 

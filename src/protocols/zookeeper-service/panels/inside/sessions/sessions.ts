@@ -9,7 +9,7 @@ import { shownLeader } from '../../../../zookeeper/panels/inside/shown-leader';
 import { ownerOf } from '../../../explain/overview';
 import { trackedIn } from '../../../model/server/tracker';
 import { linksOf, servingOf, type Tracked } from '../../../model/server/turn';
-import { serverOf, serversIn } from '../../../model/servers-only';
+import { clientOf, serverOf, serversIn } from '../../../model/servers-only';
 import type { Service } from '../../../model/state';
 
 /** The sessions of the leader, and the local ones of the chosen server. Times are in milliseconds. */
@@ -34,7 +34,7 @@ export interface SessionRow extends Pick<Tracked, 'heardAt' | 'timeout' | 'expir
   readonly isInherited: boolean;
   /** A learner that has heard from the client, and has not told the leader yet. */
   readonly heardBy: string | null;
-  readonly fault: 'down' | 'paused' | 'cutOff' | null;
+  readonly fault: 'down' | 'paused' | 'noServer' | 'cutOff' | null;
   readonly hasChanged: boolean;
   readonly isChosen: boolean;
 }
@@ -115,5 +115,6 @@ function faultOf(world: World<Service>, client: ProcessId, server: ProcessId): S
   const process = processOf(world, client);
   if (!isRunning(process)) return 'down';
   if (process.status === 'paused') return 'paused';
+  if (clientOf(process)?.hosts.every((host) => !isRunning(processOf(world, host)))) return 'noServer';
   return isCut(world, client, server) ? 'cutOff' : null;
 }

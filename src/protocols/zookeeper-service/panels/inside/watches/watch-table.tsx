@@ -187,7 +187,7 @@ function Connection({
       )}
       {hasEvent && layout === narrow && (
         <>
-          <Label {...label} y={y - 12} text={event.type.replace(/^Node(?=Children)/, '')} isBold />
+          <Label {...label} y={y - 12} text={event.type.replace(/^Node(?=Children|Data)/, '')} isBold />
           <Label {...label} y={y + 12} text={shortPath(event.path) + (later.length > 0 ? ` +${later.length}` : '')} />
         </>
       )}
