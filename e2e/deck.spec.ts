@@ -63,7 +63,14 @@ test('a lecturer drops a deck, adds pictures, two runs and a vote, and gives it 
   await page.reload();
   await page.getByTestId('lesson-print-answers').click();
   const handout = page.getByTestId('lesson-printed');
-  for (const [selector, count] of Object.entries({ math: 5, img: 2, pre: 2, table: 1, '[onload]': 0 }))
+  for (const [selector, count] of Object.entries({
+    math: 5,
+    img: 2,
+    pre: 2,
+    'table:not(.printed-diagram)': 1,
+    '.printed-diagram': 1,
+    '[onload]': 0,
+  }))
     await expect(handout.locator(selector)).toHaveCount(count);
   await expect(handout).not.toContainText('SECRET');
   await page.getByTestId('lesson-present').click();
