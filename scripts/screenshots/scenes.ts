@@ -42,6 +42,10 @@ export const scenes: Readonly<Record<string, Scene>> = {
     await page.getByTestId('view-messages').click();
     await page.getByTestId('message-diagram').waitFor();
   },
+  async inside(page) {
+    await page.goto('/#scenario=main-leader-dies&step=186&view=inside&sheet=votes');
+    await page.getByTestId('inside').waitFor();
+  },
   async whiteboard(page) {
     await openAtEnd(page, 'main-job');
     await page.getByTestId('edit-start').click();
