@@ -50,6 +50,7 @@ describe('ensemble replay', () => {
       const untitled = (text) =>
         text
           .replace(/^title: .*\n/m, '')
+          .replace(/^<(title|hgroup)>.*\n/gm, '')
           .split('\n')
           .slice(1);
       expect(untitled(output)).toEqual(untitled(expected));

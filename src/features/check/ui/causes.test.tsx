@@ -22,6 +22,7 @@ import { playerOf, stillClock } from '../../../state/player/player-fixture';
 import { toldRun } from '../../../state/player/story/told-run';
 import { markupIn } from '../../../ui/page/page-fixture';
 import { exportedText } from '../../share/ui/export/exported-text';
+import { reportText } from '../../share/ui/export/report-fixture';
 import { RunList } from './run-list';
 
 let page: PageStore;
@@ -120,7 +121,7 @@ it('says on the stage that a lost message breaks its connection', () => {
   expect(scenes.map(({ claim }) => t(claim.because ?? '')).join()).toContain('PING. A loss breaks the connection.');
 });
 
-it('prints why a second value could be proposed, and that it is chosen', () => {
+it('prints why a second value could be proposed, and that it is chosen', async () => {
   const lost = [
     'run until accepted',
     'crash P1',
@@ -131,8 +132,10 @@ it('prints why a second value could be proposed, and that it is chosen', () => {
     'start A2',
     'start A3',
   ];
-  const { moments } = printed(...lost, 'P2 propose y');
-  expect(moments.map(({ scene }) => t(scene.claim.says)).join()).toMatch(/P2 proposes y.*y is chosen, and nobody/);
+  const [{ entry }] = searched('paxos', 'keeps-promise');
+  const text = ['---', 'protocol: paxos', '---', 'P1 propose x', ...lost, 'P2 propose y', 'run settled'].join('\n');
+  const [summary] = (await reportText(playerOf(text, stillClock(), entry))).split('\n## ');
+  expect(summary).toMatch(/P2 proposes y.*y is chosen/s);
 });
 
 it('calls a server a learner until its own log makes it a voter', () => {

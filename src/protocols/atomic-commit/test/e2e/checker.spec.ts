@@ -163,6 +163,8 @@ test('the end of a run leads to the checker, and a missing rule is on again in t
   await page.getByRole('dialog').getByRole('button', { name: 'Export', exact: true }).click({ timeout: 60_000 });
   await expect(page.getByRole('dialog')).toContainText('Step trace');
   expect((await saved(page, 'handout')).text).toContain('<td>With this rule');
+  await page.getByTestId('export-view').selectOption('messages');
+  expect((await saved(page, 'handout')).text.match(/<\/h1>\n<figure><svg/g)).toHaveLength(2);
   await page.keyboard.press('Escape');
   await page.getByTestId('play-found').click();
   await page.getByRole('button', { name: 'Back to the checker' }).click();
