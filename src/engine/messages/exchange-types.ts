@@ -49,8 +49,6 @@ export interface Send {
   readonly wording: string;
   readonly family: string;
   readonly messages: readonly SentMessage[];
-  /** What has arrived in the same step from its first receiver. */
-  readonly answers: Send | null;
   readonly folded: 'heartbeat' | 'retry' | null;
 }
 

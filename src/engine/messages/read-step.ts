@@ -145,7 +145,6 @@ function sendsOf(
         wording,
         family,
         messages: [],
-        answers: arrival?.send.from === to ? arrival.send : null,
         folded: label.isHeartbeat ? 'heartbeat' : 'retry',
       };
       sends.push(send);

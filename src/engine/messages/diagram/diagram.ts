@@ -109,16 +109,15 @@ const withLabel = (row: Row, step: number): readonly Row[] =>
     : [row];
 
 export interface PageRoom {
-  readonly top?: number;
   readonly firstHeight: number;
   readonly height: number;
 }
 
 /** Breaks a diagram between rows, but not below a heading. Each page has at least one row. */
-export function pagesOf(diagram: Diagram, { top = 0, firstHeight, height }: PageRoom): readonly Span[] {
+export function pagesOf(diagram: Diagram, { firstHeight, height }: PageRoom): readonly Span[] {
   const pages: Span[] = [];
-  const rows = rowsIn(diagram, { top, bottom: diagram.height });
-  let [start, room] = [top, firstHeight];
+  const rows = rowsIn(diagram, { top: 0, bottom: diagram.height });
+  let [start, room] = [0, firstHeight];
   for (const [i, row] of rows.entries()) {
     const { bottom } = (row.row.type === 'heading' && rows[i + 1]) || row;
     if (i === 0 || rows[i - 1]?.row.type === 'heading' || bottom + bottomMargin - start <= room) continue;

@@ -1,9 +1,9 @@
-import { pagesOf, type Span, spanOfSteps } from '../diagram/diagram';
+import { pagesOf, type Span } from '../diagram/diagram';
 import { draw } from '../diagram/draw';
 import type { DrawnRow } from '../diagram/drawing';
 import { drawNames } from '../diagram/lanes';
 import { sizes } from '../diagram/shapes';
-import { type Figure, isEvent, mostRows, type Steps } from './figure';
+import { type Figure, isEvent, mostRows } from './figure';
 import { drawKey, type Strip } from './key';
 import { moved, svgElement, writeShape, writeShapes, writeStrip } from './svg';
 
@@ -12,8 +12,6 @@ export interface PageOptions {
   /** If hardly a row fits, the first page is as high as the others. */
   readonly firstHeight: number;
   readonly height: number;
-  /** Only the rows that these steps touch. */
-  readonly steps?: Steps;
 }
 
 const leastRoom = 3 * sizes.rowHeight;
@@ -21,19 +19,14 @@ const leastRoom = 3 * sizes.rowHeight;
 /** An SVG element for each page, with the names and a key to its signs. Lanes that do not fit the width shrink it. */
 export function figurePages(figure: Figure, options: PageOptions): readonly string[] | 'tooLong' | 'noMessages' {
   const { diagram, families } = figure;
-  const { steps } = options;
-  const span = steps ? spanOfSteps(diagram, steps.from, steps.to) : { top: 0, bottom: diagram.height };
-  if (span === null) return 'noMessages';
-  if (!steps && diagram.rowCount > mostRows) return 'tooLong';
-  const { rows } = draw(diagram, { ...span, families });
-  if (rows.length > mostRows) return 'tooLong';
+  if (diagram.rowCount > mostRows) return 'tooLong';
+  const { rows } = draw(diagram, { top: 0, bottom: diagram.height, families });
   if (!rows.some(isEvent)) return 'noMessages';
   const frame = sizes.namesHeight + keyOf(figure, rows).height;
   const height = Math.max(leastRoom, options.height / scaleOf(figure) - frame);
   const first = options.firstHeight / scaleOf(figure) - frame;
-  return pagesOf(diagram, { top: span.top, firstHeight: first < leastRoom ? height : first, height })
-    .filter(({ top }) => top < span.bottom)
-    .map(({ top, bottom }) => writePage(figure, { top, bottom: Math.min(bottom, span.bottom) }));
+  const pages = pagesOf(diagram, { firstHeight: first < leastRoom ? height : first, height });
+  return pages.map((page) => writePage(figure, page));
 }
 
 const scaleOf = ({ width, diagram }: Figure): number => Math.min(1, width / diagram.width);
