@@ -22,6 +22,12 @@ it.each([
     '\n# B\n\nNote:\nSECRET\n## SECRET',
     '\n# B\n\n::: {.notes .small}\nSECRET\n\n---\n\nSECRET\n:::',
     '\n# B\n\n::: hidden\nSECRET\n:::',
+    '\n# B\n\n::: {.content-hidden}\n::: notes\nSECRET\n:::\n\n---\n\nSECRET\n:::',
+    '\n# B\n\n::::: {.content-hidden unless-meta="solutions"}\n:::: {.callout-tip}\nSECRET\n::::\nSECRET\n:::::',
+    '\n# B\n\n::: {.content-visible when-profile="staff"}\nSECRET\n:::',
+    '\n# B\n\nTwo [SECRET]{.content-hidden} words',
+    '\n# B\n\n<div hidden>\n<div>SECRET</div>\n\n## remember: SECRET\n\n- SECRET\n</div>',
+    '\n# B\n\n<p style="color: red; display: none">SECRET</p>',
     '\n# B\n\n\\note{SECRET {a}\nSECRET}',
     '\n# B\n<aside data-markdown class="small notes">SECRET</aside> b <aside class="notes">SECRET</aside>',
     `\n${vote}\n\n???\nSECRET`,
@@ -32,6 +38,7 @@ it.each([
     '\n<!-- .slide: data-visibility="hidden" -->\n# SECRET',
     '\n## SECRET {visibility="hidden"}\n\nSECRET',
   ].map(deck),
+  '# First\n\n<div hidden>\n\n# SECRET\n\nSECRET\n\n</div>\n\n# Last\n',
   `---\nhide: true\n---\n# SECRET\n\n---\n\n${deck('\n# B')}`,
   `---\nnotesSeparator: "^Say:"\n---\n${deck('\n# B\n\nSay: SECRET')}`,
   `${deck('hide: true\n---\n# SECRET\n\n![][a]')}\n[a]: ${picture}\n`,
@@ -47,7 +54,17 @@ it.each([
   [`\n${vote}\n\nNote: Ids break ties.\n\n???\nAsk.`, /answer 2.*Ids break ties/s],
   ['\n# B\n\n`<!-- .slide: data-visibility="hidden" -->`', /data-visibility/],
   ['\n# B\n\n::: notes\nNever closed.', /slide: Last/],
+  ['\n# One<span hidden>x</span> headline', /slide: One headline/],
+  ['\n# B\n\n<div class="overflow-hidden" title="a hidden b" aria-hidden="true">Shown.</div>', /Shown/],
+  ['\n# B\n\n<br hidden> <div hidden /> Shown.', /Shown/],
+  ['\n# B\n\nVote<is hidden> Shown.', /Shown/],
+  ['\n# B\n\n::: {.content-hidden when-format="pdf"}\nShown.\n:::', /Shown/],
 ])('students keep the public text of %j', (slide, kept) => expect(given(deck(slide))).toMatch(kept));
+
+it('the author learns of text that only a profile might show', () => {
+  const text = deck('\n# B\n\n::: {.content-visible when-profile="staff"}\nFour.\n:::');
+  expect(forStudents({ file: '', text }, library).value.notes).toMatchObject([{ about: 'conditional', line: 7 }]);
+});
 
 it('a lesson of version 1 keeps “Note:” on its slide, and says so', () => {
   const text = deck(`\n# B\n\nNote: Shown.\n\n---\n\n${vote}`);

@@ -85,6 +85,7 @@ export interface Note {
     | 'layout'
     | 'import'
     | 'hidden'
+    | 'conditional'
     | 'spoken'
     | 'projected'
     | 'version';

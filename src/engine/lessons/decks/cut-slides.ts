@@ -2,6 +2,7 @@ import { stopKinds } from '../lesson';
 import type { DeckFormat } from './deck-format';
 import { type Conversion, type DeckLine, isItem } from './deck-lines';
 import { hidingLine, hidingSetting } from './hidden-slides';
+import { inPrivateBlocks } from './private-blocks';
 
 export interface Slide {
   /** Slidev's front matter, or remark's properties. */
@@ -21,7 +22,7 @@ export function cutSlides(
   firstSettings: readonly DeckLine[],
 ): readonly Slide[] {
   const { unmask } = conversion;
-  const spoken = inNoteBlocks(lines);
+  const spoken = inPrivateBlocks(lines);
   const own = [format.separator, format.verticalSeparator ?? (format.program === 'reveal' ? '--' : null)].map((each) =>
     each?.replaceAll(' ', ''),
   );
@@ -49,24 +50,6 @@ export function cutSlides(
       ? slide
       : cutAtHeadings(slide, levels),
   );
-}
-
-/** Whether a line opens one of Pandoc's blocks that the audience does not see. */
-export const opensNoteBlock = (text: string): boolean =>
-  /^:{3,} *(?:notes|hidden|\{(?:[^{}]* )?\.(?:notes|hidden)(?: [^{}]{0,200})?\})[\s:]*$/.test(text.trim());
-
-/** A ruler in such a block ends no slide, unless the block is never closed. */
-function inNoteBlocks(lines: readonly DeckLine[]): ReadonlySet<DeckLine> {
-  const found = new Set<DeckLine>();
-  let [start, depth] = [0, 0];
-  for (const [i, { text }] of lines.entries()) {
-    if (opensNoteBlock(text)) [start, depth] = [i, 1];
-    else if (depth > 0 && text.startsWith(':::')) {
-      depth += /[^:\s]/.test(text) ? 1 : -1;
-      if (depth === 0) for (const line of lines.slice(start, i)) found.add(line);
-    }
-  }
-  return found;
 }
 
 export const isRuler = (text: string): boolean => /^ {0,3}([-*_])(?:[ \t]*\1){2,}\s*$/.test(text);
@@ -99,13 +82,14 @@ function settingsAt(lines: readonly DeckLine[], from: number, { program }: DeckF
 
 function cutAtHeadings({ settings, lines }: Slide, levels: readonly number[]): readonly Slide[] {
   const slides: Slide[] = [{ settings, lines: [] }];
+  const spoken = inPrivateBlocks(lines);
   let depth = 0;
   for (const line of lines) {
     // A heading in one of Pandoc's blocks, such as a column, begins no slide.
     if (line.text.startsWith(':::')) depth = Math.max(0, depth + (/[^:\s]/.test(line.text) ? 1 : -1));
     const level = /^\s{0,3}(#+)(?:\s|$)/.exec(line.text)?.[1]?.length ?? 0;
     const isTop = beginsStop(line) || (depth === 0 && levels.includes(level) && !line.text.includes('# zh-CN'));
-    if (isTop) slides.push({ settings: [], lines: [] });
+    if (isTop && !spoken.has(line)) slides.push({ settings: [], lines: [] });
     slides.at(-1)?.lines.push(line);
   }
   return slides;

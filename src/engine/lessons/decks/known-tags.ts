@@ -11,7 +11,7 @@ export const blockTags = oneOf(`
   ul ol li dl dt dd table thead tbody tfoot tr td th caption colgroup col iframe video audio source object embed canvas
   template v-?clicks v-?switch v-?drag Transform Toc Tweet Youtube Arrow AutoFitText SlidevVideo`);
 
-const inlineTags = oneOf(`
+export const inlineTags = oneOf(`
   span font small big b strong i em u s del strike ins mark sub sup a kbd code tt samp var abbr cite q label button
   br wbr img picture link meta input nobr v-?click v-?after v-?mark PoweredBySlidev SlideCurrentNo SlidesTotal
   (?:carbon|mdi|logos|uim|ph|ri|ic|bi|fa|tabler|lucide|twemoji|noto|emojione|material-symbols)[:-].+`);

@@ -1,15 +1,16 @@
-import { beginsStop, opensNoteBlock } from './cut-slides';
+import { beginsStop } from './cut-slides';
 import type { DeckFormat } from './deck-format';
 import type { Conversion, DeckLine } from './deck-lines';
+import { type End, endOf, type Start, startOfPrivateBlock } from './private-blocks';
 
 interface Parted {
   readonly shown: readonly DeckLine[];
   readonly spoken: readonly DeckLine[];
 }
 
-/** Separates the speaker's notes of remark, reveal.js and Pandoc from the rest of a slide. */
+/** Separates the speaker's notes of remark, reveal.js and Pandoc, and hidden text, from the rest of a slide. */
 export function splitNotes(lines: readonly DeckLine[], format: DeckFormat, conversion: Conversion): Parted {
-  const isStop = lines.some(beginsStop);
+  const isStop = lines.slice(0, 1).some(beginsStop);
   const shown: DeckLine[] = [];
   const spoken: DeckLine[] = [];
   let end: End | null = null;
@@ -18,7 +19,9 @@ export function splitNotes(lines: readonly DeckLine[], format: DeckFormat, conve
     let { text } = each;
     if (end === null) {
       const start = startOfNotes(each, format, conversion, isStop);
-      shown.push(start === null ? each : { ...each, text: start.before });
+      // Private words in the middle of a heading or a row must not cut it in two.
+      const earlier = shown.at(-1)?.line === each.line ? shown.pop()?.text : '';
+      shown.push({ ...each, text: earlier + (start?.before ?? text) });
       if (start === null) continue;
       end = start.end;
       text = start.after;
@@ -32,15 +35,6 @@ export function splitNotes(lines: readonly DeckLine[], format: DeckFormat, conve
   return { shown, spoken };
 }
 
-/** Gets each line of the notes, and finds the sign that ends them. */
-type End = (text: string) => RegExpExecArray | null;
-
-interface Start {
-  readonly before: string;
-  readonly after: string;
-  readonly end: End;
-}
-
 function startOfNotes(
   { text, line, isCode }: DeckLine,
   { program, notesSeparator }: DeckFormat,
@@ -49,14 +43,9 @@ function startOfNotes(
 ): Start | null {
   if (isCode) return null;
   const untilPause = (after: string): Start => ({ before: '', after, end: (each) => /^--\s*$/.exec(each) });
-  if (opensNoteBlock(text)) return { before: '', after: '', end: endOf(/^\s*:{3,}(?:(\s*$)|.)/g) };
-  const tag = /<(aside|div) (?:[^<>]{0,200} )?class=(?:["'](?:[\w -]{0,200} )?)?notes\b[^<>]*>/.exec(text);
-  if (tag !== null)
-    return {
-      before: text.slice(0, tag.index),
-      after: text.slice(tag.index + tag[0].length),
-      end: endOf(new RegExp(`<(/)?${tag[1]}\\b[^<>]*>`, 'g')),
-    };
+  const block = startOfPrivateBlock(text);
+  if (block?.condition !== undefined) note('conditional', line, block.condition);
+  if (block !== null) return block;
   // Pandoc passes it on to Beamer. Its first two signs are masked, like any escape.
   const beamer = /^\s*\uFDD0\d+\uFDD1ote(?:\[\w*\])?\{/.exec(text)?.[0];
   if (beamer !== undefined && unmask(beamer).includes('\\note'))
@@ -70,16 +59,4 @@ function startOfNotes(
   const isSpoken = sign === '???' ? program !== 'marp' : program === null || program === 'reveal';
   if (!isSpoken) note('projected', line, text);
   return isSpoken ? untilPause(text.slice(sign.length)) : null;
-}
-
-/** For blocks that nest. Only a closing sign has the first group. */
-function endOf(signs: RegExp): End {
-  let depth = 1;
-  return (text) => {
-    for (const found of text.matchAll(signs)) {
-      depth += found[1] === undefined ? 1 : -1;
-      if (depth === 0) return found;
-    }
-    return null;
-  };
 }

@@ -1,0 +1,116 @@
+import type { DeckLine } from './deck-lines';
+import { attributeOf, blockTags, inlineTags, tagPattern } from './known-tags';
+
+/** Gets each line of private text, and finds the sign that ends it. */
+export type End = (text: string) => RegExpExecArray | null;
+
+/** A line, cut where private text begins. */
+export interface Start {
+  readonly before: string;
+  readonly after: string;
+  readonly end: End;
+  /** Quarto's attributes, if a profile or a variable decides who sees the text. */
+  readonly condition?: string | undefined;
+}
+
+/** The first block, span or element of a line that the audience does not see. */
+export function startOfPrivateBlock(text: string): Start | null {
+  const ofFence = attributesOfFence(text);
+  if (hidesInPandoc(ofFence))
+    return { before: '', after: '', end: endOf(/^\s*:{3,}(?:(\s*$)|.)/g), condition: conditionIn(ofFence) };
+  for (const found of text.matchAll(tagOrSpan)) {
+    const { 0: all, 2: name, 4: ofSpan = '', index } = found;
+    const before = text.slice(0, index);
+    if (name !== undefined && isPrivateTag(found))
+      return { before, after: text.slice(index + all.length), end: endOf(new RegExp(`<(/)?${name}\\b[^<>]*>`, 'gi')) };
+    if (hidesInPandoc(ofSpan))
+      return {
+        before,
+        after: text.slice(index + 1),
+        end: (rest) => /\]\{[^{}]*\}/.exec(rest),
+        condition: conditionIn(ofSpan),
+      };
+  }
+  return null;
+}
+
+/** The lines that begin inside a private block. They begin no slide, unless the block is never closed. */
+export function inPrivateBlocks(lines: readonly DeckLine[]): ReadonlySet<DeckLine> {
+  // For each name, the first lines of the open blocks. A public block has null.
+  const open = new Map<string, (number | null)[]>();
+  const lastLines = new Map<number, number>();
+  for (const [i, { text }] of lines.entries())
+    for (const { name, closes, isPrivate } of signsIn(text)) {
+      const starts = open.get(name) ?? [];
+      open.set(name, starts);
+      if (!closes) starts.push(isPrivate ? i : null);
+      const start = closes ? starts.pop() : null;
+      if (typeof start === 'number') lastLines.set(start, i);
+    }
+  let last = -1;
+  return new Set(
+    lines.filter((_, i) => {
+      last = Math.max(last, lastLines.get(i - 1) ?? -1);
+      return i <= last;
+    }),
+  );
+}
+
+/** For blocks that nest. Only a closing sign has the first group. */
+export function endOf(signs: RegExp): End {
+  let depth = 1;
+  return (text) => {
+    for (const found of text.matchAll(signs)) {
+      depth += found[1] === undefined ? 1 : -1;
+      if (depth === 0) return found;
+    }
+    return null;
+  };
+}
+
+interface Sign {
+  readonly name: string;
+  readonly closes: boolean;
+  readonly isPrivate: boolean;
+}
+
+function signsIn(text: string): readonly Sign[] {
+  if (/^\s*:::/.test(text))
+    return [{ name: ':::', closes: !/[^:\s]/.test(text), isPrivate: hidesInPandoc(attributesOfFence(text)) }];
+  return Array.from(text.matchAll(tagPattern), (tag) => ({
+    name: tag[2]?.toLowerCase() ?? '',
+    closes: tag[1] === '/',
+    isPrivate: isPrivateTag(tag),
+  }));
+}
+
+const tagOrSpan = new RegExp(`${tagPattern.source}|\\[(?=[^[\\]]*\\]\\{([^{}]{0,400})\\})`, 'g');
+
+/** `::: notes` is short for `::: {.notes}`. */
+function attributesOfFence(text: string): string {
+  const [, name, attributes = ''] = /^:{3,} *(?:([\w-]+)|\{([^{}]*)\})[\s:]*$/.exec(text.trim()) ?? [];
+  return name === undefined ? attributes : `.${name}`;
+}
+
+/** Text that depends only on the output format is public in some format. */
+function hidesInPandoc(attributes: string): boolean {
+  const words = attributes.split(/\s+/);
+  if (words.includes('.notes') || words.includes('.hidden') || conditionIn(attributes) !== undefined) return true;
+  return words.includes('.content-hidden') && !/\b(?:when|unless)-format=/.test(attributes);
+}
+
+/** Profiles and variables are often set outside of the file, so the text might be private. */
+const conditionIn = (attributes: string): string | undefined =>
+  /\.content-(?:hidden|visible)\b/.test(attributes) && /\b(?:when|unless)-(?:profile|meta)=/.test(attributes)
+    ? attributes
+    : undefined;
+
+const withoutClosingTag = /^(?:br|wbr|hr|img|col|embed|source|link|meta|input)$/i;
+
+function isPrivateTag([, slash, name = '', attributes = '']: RegExpExecArray): boolean {
+  if (slash || attributes.endsWith('/') || withoutClosingTag.test(name)) return false;
+  if (!blockTags.test(name) && !inlineTags.test(name)) return false;
+  if (/^(?:aside|div)$/.test(name) && /(?:^| )notes\b/.test(attributeOf(attributes, 'class'))) return true;
+  const names = attributes.replace(/"[^"]*"|'[^']*'/g, '');
+  return /\shidden(?:[\s=]|$)/i.test(names) || /\bdisplay *: *none\b/i.test(attributeOf(attributes, 'style'));
+}
