@@ -1,10 +1,7 @@
 import { once } from 'node:events';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { Worker } from 'node:worker_threads';
-import { build } from 'vite';
+import { withNodeBundle } from './node-bundle.mjs';
 import { lessonFolder } from './offline.mjs';
 import { sourceAddresses } from './vite-source-addresses.mjs';
 import { withoutPageParts } from './vite-without-page-parts.mjs';
@@ -58,27 +55,13 @@ export function builtData() {
 export const isLessonModule = (module) => module?.startsWith(`${prefix}lessons/`) === true;
 
 /**
- * The JSON of each file, by its name. A bundle loads and runs several times as fast as Vite's module runner.
+ * The JSON of each file, by its name.
  * @type {() => Promise<Readonly<Record<string, string>>>}
  */
 async function makeFiles() {
-  const outDir = mkdtempSync(join(tmpdir(), 'ensemble-data-'));
-  try {
-    await build({
-      configFile: false,
-      logLevel: 'error',
-      publicDir: false,
-      plugins: [sourceAddresses((file) => pathToFileURL(file).href), withoutPageParts({ keepsSheets: true })],
-      ssr: { noExternal: true },
-      build: {
-        ssr: maker,
-        outDir,
-        rolldownOptions: { output: { entryFileNames: 'make.mjs', chunkFileNames: '[name]-[hash].mjs' } },
-      },
-    });
-    const [files] = await once(new Worker(join(outDir, 'make.mjs'), { execArgv: [] }), 'message');
-    return files;
-  } finally {
-    rmSync(outDir, { recursive: true, force: true });
-  }
+  const plugins = [sourceAddresses((file) => pathToFileURL(file).href), withoutPageParts({ keepsSheets: true })];
+  const [files] = await withNodeBundle(maker, plugins, (bundle) =>
+    once(new Worker(bundle, { execArgv: [] }), 'message'),
+  );
+  return files;
 }

@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
-import { runnerImport } from 'vite';
 import { classicScript } from './classic-script.mjs';
+import { withNodeBundle } from './node-bundle.mjs';
 import { compiledCatalogues } from './vite-catalogues.mjs';
 import { scenarioParts } from './vite-scenarios.mjs';
 
@@ -31,7 +31,7 @@ export function shell() {
           (file) => file.type === 'asset' && file.names.includes(`${scriptName}.js`),
         );
         if (script === undefined || !html.includes(place)) throw new Error('the page has no place for its shell');
-        const { shells } = await rendered();
+        const shells = await rendered();
         return html
           .replace(place, () => `${place}${lifeless(shells)}`)
           .replaceAll(/<(?=script type="module"|link rel="modulepreload")\w+/g, '$& fetchpriority="low"')
@@ -67,18 +67,18 @@ const living =
   / (?:data-(?!is-|status|folded|kind|label)[a-z-]+|id|style|role|type|tabindex|title|aria-(?!hidden|disabled|pressed|selected|current)[a-z]+)="[^"]*"/g;
 
 /**
- * Vite loads the components. The markup needs no styles.
- * @type {() => Promise<ShellRenderer>}
+ * The markup needs no styles.
+ * @type {() => Promise<string>}
  */
 async function rendered() {
   /** @type {import('vite').Plugin} */
   const noStyles = { name: 'no-styles', enforce: 'pre', resolveId: noStyle, load: noStyle };
-  const plugins = [noStyles, noBuiltData, scenarioParts(), compiledCatalogues()];
-  /** @type {import('vite').InlineConfig} */
-  const options = { configFile: false, logLevel: 'error', plugins };
-  /** @type {{ readonly module: ShellRenderer }} */
-  const { module } = await runnerImport(`${folder}render-shells.tsx`, options);
-  return module;
+  const plugins = [noStyles, noBuiltData, noLateParts, scenarioParts(), compiledCatalogues()];
+  return withNodeBundle(`${folder}render-shells.tsx`, plugins, async (bundle) => {
+    /** @type {ShellRenderer} */
+    const { renderShells } = await import(bundle.href);
+    return renderShells();
+  });
 }
 
 /**
@@ -89,6 +89,17 @@ const noBuiltData = {
   name: 'no-built-data',
   resolveId: (id) => (id === 'virtual:built' ? '\0no-data' : null),
   load: (id) => (id === '\0no-data' ? 'export default {};' : null),
+};
+
+/**
+ * Of all that loads on demand, the first picture waits only for its texts.
+ * @type {import('vite').Plugin}
+ */
+const noLateParts = {
+  name: 'no-late-parts',
+  enforce: 'pre',
+  resolveDynamicImport: (id, importer = '') =>
+    id.endsWith('.json') || importer.endsWith('load-texts.ts') ? null : { id, external: true },
 };
 
 /** @type {(id: string) => string | null} */

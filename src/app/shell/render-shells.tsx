@@ -23,7 +23,7 @@ const still = {
 };
 
 /** The markup of the page at the start of the first scenario, for each language and kind of screen. */
-async function renderShells(): Promise<string> {
+export async function renderShells(): Promise<string> {
   const registry = firstRegistry();
   await Promise.all(languages.map(loadFirstTexts));
   const shells = languages.flatMap((language) =>
@@ -43,6 +43,3 @@ function shell(registry: Registry, language: LanguageTag, width: string): string
     </div>,
   );
 }
-
-/** Rendered while the module loads, because Vite's module runner closes right after it. */
-export const shells: string = await renderShells();
