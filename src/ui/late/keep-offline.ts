@@ -20,7 +20,8 @@ export async function keepOffline(
     const paths: readonly string[] = await (await fetch(new URL(list, document.baseURI))).json();
     const wanted = paths.map((path) => new URL(path, document.baseURI).href);
     const kept = (await cache.keys()).map(({ url }) => url);
-    await cache.addAll(wanted.filter((url) => !kept.includes(url)));
+    // One at a time, because dozens at once make the page stutter. A lost network then also keeps the earlier ones.
+    for (const url of wanted) if (!kept.includes(url)) await cache.add(url);
     // Another copy of the page can be in another folder of this host.
     const folder = new URL('assets/', document.baseURI).href;
     await Promise.all(
