@@ -57,3 +57,18 @@ test('an exercise shows its figure with the key points, and not before', async (
   await page.goBack();
   await expect(figure.locator('svg')).toBeVisible();
 });
+
+test('on a laptop, the cards make room for the figure and keep their height', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await page.goto('/#practise=all');
+  await page.getByTestId('question-two-phases-in-order').getByRole('button').first().click();
+  await page.getByTestId('study-skip').click();
+  await expect(page.getByTestId('study-points')).toBeVisible();
+  const card = page.locator('.study-stage .card').last();
+  const { height } = await card.boundingBox();
+  await page.getByTestId('study-points').click();
+  const figure = await page.locator('.answer-figure').boundingBox();
+  const beside = await card.boundingBox();
+  expect(beside.x + beside.width).toBeLessThan(figure.x);
+  expect(beside.height).toBeGreaterThan(0.8 * height);
+});

@@ -11,7 +11,7 @@ import type { Exercise, Prompt } from '../model/exercise';
 import type { Given } from '../model/round';
 import { answerText } from '../model/sheet';
 import { AnswerPicture } from './answer-picture';
-import { ExerciseStage } from './exercise-frame';
+import { ExerciseFrame, ExerciseStage } from './exercise-frame';
 import { Headline } from './headline';
 import { PromptPicture } from './prompt-picture';
 import { watch } from './study-actions';
@@ -24,12 +24,13 @@ import { verdictOf } from './verdict';
 interface AnsweredProps {
   readonly exercise: Exercise;
   readonly given: Given;
+  readonly hasFigure: boolean;
   /** Shown in the place of the time line. */
   readonly children: ReactNode;
 }
 
 /** What is true and why, and the run that proves it. After a wrong answer, the run by the user's rule stands next to it. */
-export function Answered({ exercise, given, children }: AnsweredProps): JSX.Element {
+export function Answered({ exercise, given, hasFigure, children }: AnsweredProps): JSX.Element {
   const t = useWords();
   const say = useSay();
   const { claim, reason, remark } = verdictOf(exercise, given, useSpeech());
@@ -52,8 +53,10 @@ export function Answered({ exercise, given, children }: AnsweredProps): JSX.Elem
     </Button>
   );
   const asked = first.past.steps.length;
+  // A sheet that moves with the replay is the figure already.
+  const showsFigure = hasFigure && (isAsked || wrong !== null || exercise.view === undefined);
   return (
-    <>
+    <ExerciseFrame exercise={exercise} isNarrow={showsFigure}>
       {isAsked ? (
         <Asked entry={entry} prompt={first} mine={mine} turn={turn} />
       ) : (
@@ -74,8 +77,10 @@ export function Answered({ exercise, given, children }: AnsweredProps): JSX.Elem
           <div className="study-row">{turn}</div>
         </>
       )}
-      <div className="study-band">{children}</div>
-    </>
+      <div className="study-band" data-figure={showsFigure || undefined}>
+        {children}
+      </div>
+    </ExerciseFrame>
   );
 }
 
@@ -168,19 +173,21 @@ function Playing({ prompt, trace, asked, title, remark, turn, view }: ProofProps
 
 interface DecidedProps extends Mine {
   readonly exercise: Exercise;
+  readonly hasFigure?: boolean;
   readonly children: ReactNode;
 }
 
 /** The machine's grade for one decision of the user, with the rule and the step that the real server has made. */
-export function Decided({ exercise, prompt, mine, children }: DecidedProps): JSX.Element {
+export function Decided({ exercise, prompt, mine, hasFigure = false, children }: DecidedProps): JSX.Element {
   const t = useWords();
   const say = useSay();
   const says = answerText(prompt, prompt.answer, useSpeech());
   const claim =
     mine === null ? says : t(prompt.accepts(mine) ? 'study.verdict.right' : 'study.verdict.decided', { says });
   const trace = prompt.after ?? prompt.past;
+  const showsFigure = hasFigure && exercise.view === undefined;
   return (
-    <>
+    <ExerciseFrame exercise={exercise} isNarrow={showsFigure}>
       <PageProvider page={usePlayed(exercise.entry, trace, trace.steps.length, seconds)}>
         <AnswerPicture view={exercise.view}>
           <ExerciseStage />
@@ -190,13 +197,13 @@ export function Decided({ exercise, prompt, mine, children }: DecidedProps): JSX
       <div className="study-row">
         <YourAnswer prompt={prompt} mine={mine} />
       </div>
-      <div className="study-band">
+      <div className="study-band" data-figure={showsFigure || undefined}>
         <section className="study-explain">
           <h2>{t('study.realServer')}</h2>
           <p className="study-interviewer">{say(prompt.happened ?? []) || says}</p>
         </section>
         {children}
       </div>
-    </>
+    </ExerciseFrame>
   );
 }

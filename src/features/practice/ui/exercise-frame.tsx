@@ -10,17 +10,25 @@ import type { Exercise } from '../model/exercise';
 
 interface ExerciseFrameProps {
   readonly exercise: Exercise;
+  /** Whether the run leaves room on its right for the figure of the answer. */
+  readonly isNarrow?: boolean;
   readonly children: ReactNode;
 }
 
+/** Of the page's width, as in `figure/exercise-figure.css`. */
+const narrowShare = 0.67;
+
 /** An exercise has the parts of a run, but fills them itself: its question is the claim, and its answers stand in the band. */
-export function ExerciseFrame({ exercise: { entry, kind }, children }: ExerciseFrameProps): JSX.Element {
+export function ExerciseFrame({ exercise: { entry, kind }, isNarrow, children }: ExerciseFrameProps): JSX.Element {
   const page = useStoryMeasures();
   const box = pageBox(page);
   const mainView = entry.mainView !== undefined;
   const layout = useLayoutOf({
     // On a phone, the page grows with the exercise.
-    box: page.kind === 'phone' ? { ...box, height: undefined } : box,
+    box:
+      page.kind === 'phone'
+        ? { ...box, height: undefined }
+        : { ...box, width: box.width * (isNarrow ? narrowShare : 1) },
     kind: page.kind,
     parts: { ...stageParts, mainView, verbs: !mainView || kind === 'server', view: { name: 'time' } },
   });

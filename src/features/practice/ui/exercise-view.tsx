@@ -17,6 +17,8 @@ interface ExerciseProps {
   readonly isAssigned?: boolean;
   /** No verdict follows an answer. */
   readonly isHomework?: boolean;
+  /** Whether the figure of the answer is among the children. */
+  readonly hasFigure?: boolean;
   readonly moves?: Moves;
   answer(text: string | null): void;
   /** What follows the answer. */
@@ -25,23 +27,15 @@ interface ExerciseProps {
 
 /** One exercise: its prompts, one after another, and then the answer. */
 export function ExerciseView(props: ExerciseProps): JSX.Element {
-  const { exercise, given, isHomework, children } = props;
-  if (isHomework && isAnswered(exercise, given)) return <div className="study-paper">{children}</div>;
-  return (
-    <ExerciseFrame exercise={exercise}>
-      <CurrentPrompt {...props} />
-    </ExerciseFrame>
-  );
-}
-
-function CurrentPrompt(props: ExerciseProps): JSX.Element {
-  const { exercise, given, isAssigned, isHomework = false, moves, answer, children } = props;
+  const { exercise, given, isAssigned, isHomework = false, hasFigure = false, moves, answer, children } = props;
   const t = useWords();
   const say = useSay();
   const speech = useSpeech();
   const { entry, kind, prompts } = exercise;
   /** The number of decisions whose grade the user has read. */
   const [read, setRead] = useState(given.length);
+  if (isHomework && isAnswered(exercise, given)) return <div className="study-paper">{children}</div>;
+  const framed = (content: JSX.Element): JSX.Element => <ExerciseFrame exercise={exercise}>{content}</ExerciseFrame>;
   const decided = kind === 'server' && !isHomework && read < given.length ? prompts[read] : undefined;
   if (decided !== undefined)
     return (
@@ -54,9 +48,9 @@ function CurrentPrompt(props: ExerciseProps): JSX.Element {
       </Decided>
     );
   const prompt = isAnswered(exercise, given) ? undefined : prompts[given.length];
-  if (prompt === undefined) return <Answered {...{ exercise, given }}>{children}</Answered>;
+  if (prompt === undefined) return <Answered {...{ exercise, given, hasFigure }}>{children}</Answered>;
   if (kind === 'goal')
-    return <Striving {...{ entry, prompt, answer, moves, isHomework }} solved={isAssigned ? null : exercise} />;
+    return framed(<Striving {...{ entry, prompt, answer, moves, isHomework }} solved={isAssigned ? null : exercise} />);
   const [mine] = given;
   const reason =
     kind !== 'server' && mine
@@ -66,5 +60,5 @@ function CurrentPrompt(props: ExerciseProps): JSX.Element {
     kind === 'server' && !isHomework
       ? t('study.how.server', { number: given.length + 1, all: prompts.length })
       : undefined;
-  return <Asking key={given.length} {...{ entry, prompt, reason, how, answer, isHomework }} />;
+  return framed(<Asking key={given.length} {...{ entry, prompt, reason, how, answer, isHomework }} />);
 }

@@ -5,7 +5,6 @@ import { Button, Field, Input, Notice } from '../../../ui/controls';
 import { longestName, poseHomework, tasksFor, tidyName } from '../model/homework';
 import { codeOf, type Item } from '../model/round';
 import { Answered, Decided } from './answered';
-import { ExerciseFrame } from './exercise-frame';
 import { ExerciseView } from './exercise-view';
 import { LateFigure } from './figure/late-figure';
 import { answerHomework, atNextOpen, beginHomework, homeworkIn } from './homework-actions';
@@ -115,20 +114,16 @@ function TaskView({ name, round, item }: RoundProps & { readonly item: Item }): 
         >
           {onward}
         </ExerciseView>
+      ) : exercise.kind === 'server' ? (
+        <Decided exercise={exercise} prompt={exercise.prompts[0]} mine={given[0] ?? null} hasFigure={Boolean(figure)}>
+          {figure}
+          {onward}
+        </Decided>
       ) : (
-        <ExerciseFrame exercise={exercise}>
-          {exercise.kind === 'server' ? (
-            <Decided exercise={exercise} prompt={exercise.prompts[0]} mine={given[0] ?? null}>
-              {figure}
-              {onward}
-            </Decided>
-          ) : (
-            <Answered exercise={exercise} given={given}>
-              {figure}
-              {onward}
-            </Answered>
-          )}
-        </ExerciseFrame>
+        <Answered exercise={exercise} given={given} hasFigure={Boolean(figure)}>
+          {figure}
+          {onward}
+        </Answered>
       )}
     </>
   );

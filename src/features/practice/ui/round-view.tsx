@@ -102,12 +102,16 @@ function ItemView({ name, round, item }: RoundProps & { readonly item: Item }): 
   const save = (moves: string[]): void =>
     changeRound(study.store, name, { ...round, items: items.with(position, { ...item, moves }) });
   const moves = { saved: item.moves ?? [], save };
+  const hasFigure = Boolean(exercise.figure && (item.said || exercise.points.length === 0));
   return (
     <>
       <RoundLine exercise={exercise} right={<Return item={item} round={round} />}>
         <Position {...round} />
       </RoundLine>
-      <ExerciseView {...{ exercise, given, isAssigned, moves }} answer={(text) => answer(study, name, exercise, text)}>
+      <ExerciseView
+        {...{ exercise, given, isAssigned, hasFigure, moves }}
+        answer={(text) => answer(study, name, exercise, text)}
+      >
         <Explain
           exercise={exercise}
           isRight={result?.isRight === true}
@@ -115,7 +119,7 @@ function ItemView({ name, round, item }: RoundProps & { readonly item: Item }): 
           said={item.said}
           tick={tick}
         />
-        {exercise.figure && (item.said || exercise.points.length === 0) && (
+        {hasFigure && (
           <LateFigure exercise={exercise}>
             <div className="study-figure-room" />
           </LateFigure>
