@@ -28,6 +28,10 @@ it.each([
     '\n# B\n\nTwo [SECRET]{.content-hidden} words',
     '\n# B\n\n<div hidden>\n<div>SECRET</div>\n\n## remember: SECRET\n\n- SECRET\n</div>',
     '\n# B\n\n<p style="color: red; display: none">SECRET</p>',
+    '\n# B\n\n::: {style="display: none"}\nSECRET\n:::',
+    '\n# B\n\nSECRET\nSECRET\n<!-- .element: style="display: none" -->',
+    '\n# SECRET\n\n<!-- .element: hidden -->\n\n# B',
+    '\n# B\n\n::: hidden\n$\\gdef\\a{b} SECRET$\n:::\n\n::: notes\n$\\gdef\\a{SECRET}$\n:::',
     '\n# B\n\n\\note{SECRET {a}\nSECRET}',
     '\n# B\n<aside data-markdown class="small notes">SECRET</aside> b <aside class="notes">SECRET</aside>',
     `\n${vote}\n\n???\nSECRET`,
@@ -59,6 +63,8 @@ it.each([
   ['\n# B\n\n<br hidden> <div hidden /> Shown.', /Shown/],
   ['\n# B\n\nVote<is hidden> Shown.', /Shown/],
   ['\n# B\n\n::: {.content-hidden when-format="pdf"}\nShown.\n:::', /Shown/],
+  ['\n# B\nx <!-- .element: hidden -->\n\n- One\n- x <!-- .element: hidden -->\n- Two', /slide: B\s+- One\s+- Two/],
+  ['\n# B\n\n<div hidden>\n$$\n\\newcommand{\\set}[1]{\\{{#1}\\}}\n\\gdef\\q{Q}\n$$\n</div>', /newcommand.*gdef/s],
 ])('students keep the public text of %j', (slide, kept) => expect(given(deck(slide))).toMatch(kept));
 
 it('the author learns of text that only a profile might show', () => {

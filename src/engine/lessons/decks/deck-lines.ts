@@ -26,6 +26,8 @@ export function createMasks(): Pick<Conversion, 'mask' | 'unmask'> {
   return { mask: (text) => `\uFDD0${texts.push(unmask(text)) - 1}\uFDD1`, unmask };
 }
 
+export const placeholdersIn = (text: string): readonly string[] => text.match(placeholder) ?? [];
+
 export const indentOf = (text: string): number => text.length - text.trimStart().length;
 
 export const isItem = (text: string): boolean => /^\s*(?:[-+*]|\d+[.)])\s/.test(text);

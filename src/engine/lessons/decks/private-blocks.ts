@@ -1,34 +1,39 @@
-import type { DeckLine } from './deck-lines';
+import { type Conversion, type DeckLine, isItem, placeholdersIn } from './deck-lines';
 import { attributeOf, blockTags, inlineTags, tagPattern } from './known-tags';
 
 /** Gets each line of private text, and finds the sign that ends it. */
-export type End = (text: string) => RegExpExecArray | null;
+type End = (text: string) => RegExpExecArray | null;
 
 /** A line, cut where private text begins. */
 export interface Start {
   readonly before: string;
   readonly after: string;
   readonly end: End;
-  /** Quarto's attributes, if a profile or a variable decides who sees the text. */
-  readonly condition?: string | undefined;
+  /** Those of its block, span or element. */
+  readonly attributes?: string;
 }
 
 /** The first block, span or element of a line that the audience does not see. */
 export function startOfPrivateBlock(text: string): Start | null {
   const ofFence = attributesOfFence(text);
   if (hidesInPandoc(ofFence))
-    return { before: '', after: '', end: endOf(/^\s*:{3,}(?:(\s*$)|.)/g), condition: conditionIn(ofFence) };
+    return { before: '', after: '', end: endOf(/^\s*:{3,}(?:(\s*$)|.)/g), attributes: ofFence };
   for (const found of text.matchAll(tagOrSpan)) {
-    const { 0: all, 2: name, 4: ofSpan = '', index } = found;
+    const { 0: all, 2: name, 3: attributes = '', 4: ofSpan = '', index } = found;
     const before = text.slice(0, index);
     if (name !== undefined && isPrivateTag(found))
-      return { before, after: text.slice(index + all.length), end: endOf(new RegExp(`<(/)?${name}\\b[^<>]*>`, 'gi')) };
+      return {
+        before,
+        after: text.slice(index + all.length),
+        end: endOf(new RegExp(`<(/)?${name}\\b[^<>]*>`, 'gi')),
+        attributes,
+      };
     if (hidesInPandoc(ofSpan))
       return {
         before,
         after: text.slice(index + 1),
         end: (rest) => /\]\{[^{}]*\}/.exec(rest),
-        condition: conditionIn(ofSpan),
+        attributes: ofSpan,
       };
   }
   return null;
@@ -95,15 +100,14 @@ function attributesOfFence(text: string): string {
 /** Text that depends only on the output format is public in some format. */
 function hidesInPandoc(attributes: string): boolean {
   const words = attributes.split(/\s+/);
-  if (words.includes('.notes') || words.includes('.hidden') || conditionIn(attributes) !== undefined) return true;
+  if (words.includes('.notes') || words.includes('.hidden') || isConditional(attributes) || hidesInHtml(attributes))
+    return true;
   return words.includes('.content-hidden') && !/\b(?:when|unless)-format=/.test(attributes);
 }
 
-/** Profiles and variables are often set outside of the file, so the text might be private. */
-const conditionIn = (attributes: string): string | undefined =>
-  /\.content-(?:hidden|visible)\b/.test(attributes) && /\b(?:when|unless)-(?:profile|meta)=/.test(attributes)
-    ? attributes
-    : undefined;
+/** Quarto's profiles and variables are often set outside of the file, so the text might be private. */
+export const isConditional = (attributes: string): boolean =>
+  /\.content-(?:hidden|visible)\b/.test(attributes) && /\b(?:when|unless)-(?:profile|meta)=/.test(attributes);
 
 const withoutClosingTag = /^(?:br|wbr|hr|img|col|embed|source|link|meta|input)$/i;
 
@@ -111,6 +115,25 @@ function isPrivateTag([, slash, name = '', attributes = '']: RegExpExecArray): b
   if (slash || attributes.endsWith('/') || withoutClosingTag.test(name)) return false;
   if (!blockTags.test(name) && !inlineTags.test(name)) return false;
   if (/^(?:aside|div)$/.test(name) && /(?:^| )notes\b/.test(attributeOf(attributes, 'class'))) return true;
+  return hidesInHtml(attributes);
+}
+
+function hidesInHtml(attributes: string): boolean {
   const names = attributes.replace(/"[^"]*"|'[^']*'/g, '');
-  return /\shidden(?:[\s=]|$)/i.test(names) || /\bdisplay *: *none\b/i.test(attributeOf(attributes, 'style'));
+  return (
+    /(?:^|\s)hidden(?:[\s=]|$)/i.test(names) || /\bdisplay *: *none\b/i.test(attributeOf(` ${attributes}`, 'style'))
+  );
+}
+
+/** In reveal.js, a comment can hide the element before it. If the last line has one, this is the index at which that element begins. */
+export function startOfHiddenElement(lines: readonly DeckLine[], { unmask }: Conversion): number | null {
+  const last = lines.at(-1);
+  if (last === undefined || last.isCode) return null;
+  const hides = (literal: string): boolean => /^<!--\s*\.element:?\s/.test(literal) && hidesInHtml(literal);
+  const comment = placeholdersIn(last.text).find((each) => hides(unmask(each)));
+  if (comment === undefined) return null;
+  if (isItem(last.text)) return lines.length - 1;
+  const end = lines.findLastIndex(({ text }) => text.replace(comment, '').trim() !== '');
+  const above = lines.findLastIndex(({ text }, i) => i <= end && /^\s*(?:#+\s|$)/.test(text));
+  return Math.max(0, Math.min(end, above + 1));
 }

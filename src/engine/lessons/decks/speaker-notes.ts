@@ -1,7 +1,8 @@
 import { beginsStop } from './cut-slides';
 import type { DeckFormat } from './deck-format';
 import type { Conversion, DeckLine } from './deck-lines';
-import { type End, endOf, type Start, startOfPrivateBlock } from './private-blocks';
+import { macroDefinitions } from './macro-definitions';
+import { endOf, isConditional, type Start, startOfHiddenElement, startOfPrivateBlock } from './private-blocks';
 
 interface Parted {
   readonly shown: readonly DeckLine[];
@@ -13,27 +14,36 @@ export function splitNotes(lines: readonly DeckLine[], format: DeckFormat, conve
   const isStop = lines.slice(0, 1).some(beginsStop);
   const shown: DeckLine[] = [];
   const spoken: DeckLine[] = [];
-  let end: End | null = null;
+  const macros: DeckLine[] = [];
+  let open: Start | null = null;
   const waiting = lines.toReversed();
   for (let each = waiting.pop(); each !== undefined; each = waiting.pop()) {
     let { text } = each;
-    if (end === null) {
-      const start = startOfNotes(each, format, conversion, isStop);
+    if (open === null) {
+      open = startOfNotes(each, format, conversion, isStop);
       // Private words in the middle of a heading or a row must not cut it in two.
       const earlier = shown.at(-1)?.line === each.line ? shown.pop()?.text : '';
-      shown.push({ ...each, text: earlier + (start?.before ?? text) });
-      if (start === null) continue;
-      end = start.end;
-      text = start.after;
+      shown.push({ ...each, text: earlier + (open?.before ?? text) });
+      if (open === null) {
+        for (const hidden of shown.splice(startOfHiddenElement(shown, conversion) ?? shown.length)) spoken.push(hidden);
+        continue;
+      }
+      text = open.after;
     }
-    const found = end(text);
-    spoken.push({ ...each, text: text.slice(0, found?.index) });
+    const found = open.end(text);
+    const words = { ...each, text: text.slice(0, found?.index) };
+    spoken.push(words);
+    if (sharesMacros(open)) macros.push(...macroDefinitions(words, conversion));
     if (found === null) continue;
     waiting.push({ ...each, text: text.slice(found.index + found[0].length) });
-    end = null;
+    open = null;
   }
-  return { shown, spoken };
+  return { shown: [...shown, ...macros], spoken };
 }
+
+/** Authors often hide the macros that the formulas on their slides need. Those of notes and solutions stay private. */
+const sharesMacros = ({ attributes }: Start): boolean =>
+  attributes !== undefined && !/\bnotes\b/.test(attributes) && !isConditional(attributes);
 
 function startOfNotes(
   { text, line, isCode }: DeckLine,
@@ -44,7 +54,7 @@ function startOfNotes(
   if (isCode) return null;
   const untilPause = (after: string): Start => ({ before: '', after, end: (each) => /^--\s*$/.exec(each) });
   const block = startOfPrivateBlock(text);
-  if (block?.condition !== undefined) note('conditional', line, block.condition);
+  if (block?.attributes && isConditional(block.attributes)) note('conditional', line, block.attributes);
   if (block !== null) return block;
   // Pandoc passes it on to Beamer. Its first two signs are masked, like any escape.
   const beamer = /^\s*\uFDD0\d+\uFDD1ote(?:\[\w*\])?\{/.exec(text)?.[0];
