@@ -58,6 +58,15 @@ test('an exercise shows its figure with the key points, and not before', async (
   await expect(figure.locator('svg')).toBeVisible();
 });
 
+test('in a low window, all key points fit below a tree of znodes', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await page.goto('/#practise=all');
+  await page.getByTestId('question-race-for-master').getByRole('button').first().click();
+  await page.getByTestId('study-skip').click();
+  await page.getByTestId('study-points').click();
+  await expect(page.getByRole('checkbox').nth(3)).toBeInViewport({ ratio: 0.99 });
+});
+
 test('on a laptop, the cards make room for the figure and keep their height', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
   await page.goto('/#practise=all');
