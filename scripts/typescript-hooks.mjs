@@ -1,18 +1,21 @@
 /**
  * Module hooks with which Node imports the sources in unit tests. Vitest's own runner makes every use of an import a call
  * of a getter, and tsx names every closure at run time. Both slow a simulation down.
+ * They must not await anything, because `registerHooks` calls them synchronously.
  */
 import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { cachedTransform } from './cached-transform.mjs';
 
+const gifEncoder = 'gifenc/dist/gifenc.esm.js';
+
 /** @param {string} url */
 const isTypeScript = (url) => /\.tsx?($|\?)/.test(url);
 
 /** @type {import('node:module').ResolveHook} */
-export async function resolve(specifier, context, nextResolve) {
+export function resolve(specifier, context, nextResolve) {
   // Node does not find the names that the CommonJS build of this package exports.
-  if (specifier === 'gifenc') return { ...(await nextResolve('gifenc/dist/gifenc.esm.js', context)), format: 'module' };
+  if (specifier === 'gifenc') return nextResolve(gifEncoder, context);
   // Vitest asks for development builds. That of the Markdown parser logs each character, and no user gets it.
   if (/^(micromark|mdast)/.test(specifier))
     return nextResolve(specifier, {
@@ -26,8 +29,9 @@ export async function resolve(specifier, context, nextResolve) {
 }
 
 /** @type {import('node:module').LoadHook} */
-export async function load(url, context, nextLoad) {
+export function load(url, context, nextLoad) {
   if (url.endsWith('.css')) return { format: 'module', source: '', shortCircuit: true };
+  if (url.endsWith(gifEncoder)) return nextLoad(url, { ...context, format: 'module' });
   if (!isTypeScript(url)) return nextLoad(url, context);
-  return { format: 'module', source: await cachedTransform(fileURLToPath(url)), shortCircuit: true };
+  return { format: 'module', source: cachedTransform(fileURLToPath(url)), shortCircuit: true };
 }

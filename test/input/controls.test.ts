@@ -48,8 +48,8 @@ describe('the standard input of the console', () => {
     const answered = await answer(readArguments(['console']), { input: Readable.from(chunks), output, errors });
     return {
       status: answered.status,
-      output: String(output.read()),
-      errors: [...answered.errors, String(errors.read() ?? '')],
+      output: String(output.read(output.readableLength)),
+      errors: [...answered.errors, String(errors.read(errors.readableLength) ?? '')],
     };
   }
   const script = 'create /a 你好\r\nget /a';

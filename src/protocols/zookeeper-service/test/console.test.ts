@@ -1,17 +1,19 @@
 import { readFileSync } from 'node:fs';
-import { devNull } from 'node:os';
+import { join } from 'node:path';
 import { PassThrough, Readable } from 'node:stream';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import '../../../cli/provide-texts';
 import { readArguments } from '../../../cli/arguments';
 import { runConsole } from '../../../cli/console';
+import { folderWith } from '../../../cli/folder-fixture';
 
 async function typeInto(input: Readable, args: readonly string[] = []) {
   const request = readArguments(['console', ...args]);
   if (request.type !== 'console') throw new Error(request.type);
   const [output, errors] = [new PassThrough(), new PassThrough()];
   const answer = await runConsole(request, { input, output, errors });
-  const text = (stream: PassThrough): string => String(stream.read() ?? '').replace(/:218\d\d\(/g, '(');
+  const text = (stream: PassThrough): string =>
+    String(stream.read(stream.readableLength) ?? '').replace(/:218\d\d\(/g, '(');
   return { status: answer.status, output: text(output), errors: text(errors) + answer.errors.join('\n') };
 }
 const script = (...lines: readonly string[]): Readable => Readable.from([lines.join('\n')]);
@@ -128,7 +130,7 @@ imok
   });
 
   it('says that a file is empty, and what it expects', async () => {
-    const { status, errors } = await typeInto(script(), [devNull]);
+    const { status, errors } = await typeInto(script(), [join(folderWith({ empty: '' }), 'empty')]);
     expect([status, errors]).toEqual([2, expect.stringContaining('The file is empty. Expected a scenario')]);
   });
 });
