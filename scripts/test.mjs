@@ -36,9 +36,11 @@ const soFar = { unit: 0, browser: 0 };
 
 stopStagesOnInterrupt();
 const plan = process.argv.includes('--failed') ? lastFailures() : wholeSet();
-const browser = ensureDependencies() ? await ensureBrowser((output) => process.stdout.write(output)) : null;
+const isInstalled = ensureDependencies();
+const browser =
+  isInstalled && 'browser tests' in plan ? await ensureBrowser((output) => process.stdout.write(output)) : null;
 const start = performance.now();
-const counts = browser === null ? [oneCheck(false)] : await runAll(browser);
+const counts = isInstalled ? await runAll(browser) : [oneCheck(false)];
 const total = counts.reduce((a, b) => ({ passed: a.passed + b.passed, failed: a.failed + b.failed }));
 console.log(countText(total));
 process.exitCode = total.failed === 0 ? 0 : 1;
@@ -68,11 +70,11 @@ function lastFailures() {
 
 /**
  * The stages run at the same time, so that no core is idle: the build uses only one, and browsers often wait.
- * @type {(browser: string) => Promise<readonly Count[]>}
+ * @type {(browser: string | null) => Promise<readonly Count[]>}
  */
 async function runAll(browser) {
   mkdirSync(results, { recursive: true });
-  say(`the ${set} tests, with ${browser}`);
+  say(`the ${set} tests, with ${browser ?? 'no browser'}`);
   setInterval(
     () => say(`... ${soFar.unit} files of unit tests, ${soFar.browser} browser tests`),
     progressEveryMs,
@@ -168,10 +170,14 @@ async function runVitest(filter) {
   return { ...countVitest(report, ok), failedFilter: failedUnitFilter(report), times: readJson(timesFile) ?? [] };
 }
 
-/** @type {(browser: string, filter: Filter) => Promise<Outcome>} */
+/** @type {(browser: string | null, filter: Filter) => Promise<Outcome>} */
 async function runPlaywright(browser, filter) {
   const reportFile = join(results, `e2e-${set}.json`);
   rmSync(reportFile, { force: true });
+  if (browser === null) {
+    say('the browser tests need Chromium. The first lines above say how to get it.');
+    return oneCheck(false);
+  }
   const options = [`--project=${set}*`, '--reporter=list,json'];
   const ok = await runStage([tool('playwright/cli.js'), 'test', ...filter, ...options], {
     env: { [browserVariable]: browser, PLAYWRIGHT_JSON_OUTPUT_FILE: reportFile },
