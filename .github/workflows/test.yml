@@ -23,3 +23,25 @@ jobs:
       # The checkout belongs to another user than the one in the container.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: .ci/run
+
+  # What a user runs in a fresh clone. It installs the dependencies, and finds the runner's Chrome.
+  quick:
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          # The ends of `engines` in package.json.
+          - { os: ubuntu-latest, node: 20.19.0 }
+          - { os: ubuntu-latest, node: latest }
+          - { os: windows-latest, node: 24 }
+          - { os: macos-latest, node: 24 }
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v6
+        with:
+          node-version: ${{ matrix.node }}
+      - run: npm test
