@@ -1,4 +1,5 @@
 import { copyFileSync } from 'node:fs';
+import { pathToFileURL } from 'node:url';
 import { getDocument } from 'pdfjs-dist/legacy/build/pdf.mjs';
 import { openPage, toEnd } from './ensemble-page';
 import { chooseSteps, openExport, saved } from './export-files';
@@ -41,7 +42,7 @@ test('after a kill, the first sheet says what happened and why S4 won', async ({
   const reader = await context.newPage();
   const asked = [];
   reader.on('request', (request) => asked.push(request.url()));
-  await reader.goto(`file://${path}.html`);
+  await reader.goto(pathToFileURL(`${path}.html`).href);
   await expect(reader).toHaveTitle('ZooKeeper: Week <b>3</b>');
   expect(await firstSheet(reader, 'Letter')).toMatch(story);
   expect(asked).toHaveLength(1);

@@ -1,14 +1,16 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { basename, dirname, join, sep } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { scenes } from '../../scripts/screenshots/scenes';
 import { keyBindings } from '../../src/ui/keys-sheet/keys';
 
 const pages = readdirSync('docs', { recursive: true })
   .filter((name) => name.endsWith('.md'))
-  .map((name) => `docs/${name}`);
+  .map((name) => `docs/${name.replaceAll(sep, '/')}`);
 
-const featurePages = readdirSync('src/features').map((name) => `src/features/${name}/README.md`);
+const featurePages = readdirSync('src/features', { withFileTypes: true })
+  .filter((entry) => entry.isDirectory())
+  .map(({ name }) => `src/features/${name}/README.md`);
 
 const withoutCode = (page) => readFileSync(page, 'utf8').replace(/`[^`\n]*`/g, '');
 const linksIn = (page) => [...withoutCode(page).matchAll(/\]\((?!https?:)([^)\s]+)\)/g)].map(([, to]) => to);

@@ -6,7 +6,7 @@ import { scriptOf } from '../../shared/test/script';
 import { raftEntry } from '../entries';
 import { isUpToDate, type Position } from '../model/log';
 
-const shipped = shippedScenarios().filter(({ path }) => path.includes('/protocols/raft/'));
+const shipped = shippedScenarios().filter(({ path }) => /protocols[/\\]raft[/\\]/.test(path));
 
 it.each(shipped)('$id starts with disks that an earlier run can have left', ({ path }) => {
   const { processes } = scriptOf(readFileSync(path, 'utf8'), [raftEntry]).setup;

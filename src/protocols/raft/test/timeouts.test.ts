@@ -6,7 +6,7 @@ import { toArray } from '../../../engine/kernel/vector';
 import type { Raft } from '../model/state';
 import { played } from './played';
 
-const shipped = shippedScenarios().filter(({ path }) => path.includes('/protocols/raft/'));
+const shipped = shippedScenarios().filter(({ path }) => /protocols[/\\]raft[/\\]/.test(path));
 
 it.each(shipped)('$id lets a server wait for its timeout before it replaces a leader', ({ path }) => {
   expect(hurriedElections(played(readFileSync(path, 'utf8')))).toEqual([]);

@@ -26,7 +26,7 @@ import { forgetfulRuns, randomRuns } from './random-runs';
 import { toldRun } from './told-run';
 
 const shipped = shippedScenarios()
-  .filter(({ path }) => path.includes('/protocols/raft/'))
+  .filter(({ path }) => /protocols[/\\]raft[/\\]/.test(path))
   .map(({ id, path }) => ({ id, trace: runOf(readFileSync(path, 'utf8')) }));
 
 function runOf(text: string): Past<Raft> {

@@ -6,5 +6,5 @@ import { perform } from '../../../../engine/scenario/play';
 /** The runs of all shipped scenarios of ZooKeeper. */
 export const shippedRuns = () =>
   shippedScenarios()
-    .filter(({ path }) => path.includes('/zookeeper/'))
+    .filter(({ path }) => /protocols[/\\]zookeeper[/\\]/.test(path))
     .map(({ id, path }) => ({ id, trace: perform(scriptOf(readFileSync(path, 'utf8'), `${id}.txt`)).trace }));
