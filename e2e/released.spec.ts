@@ -4,7 +4,9 @@ import { basename, extname, join } from 'node:path';
 import { hosted } from '../scripts/release/hosting';
 import {
   downloadOf,
+  dropFile,
   fillStorage,
+  gradebookOn,
   gradeRows,
   openFrame,
   questionMarks,
@@ -14,6 +16,7 @@ import {
   sharedLink,
   untilShown,
 } from '../scripts/release/page';
+import { withFiller } from '../scripts/release/page-bulk';
 import { isPair, releases, samplesOf } from '../scripts/release/samples';
 import { seenOn } from '../scripts/release/screens';
 import { openHomework, openPage } from './ensemble-page';
@@ -93,21 +96,26 @@ const fileChecks = (release) =>
     data: [filesOf(release, file), shows],
     async run(page) {
       if (page.url() === 'about:blank') await openPage(page);
-      await expect(page.locator('html')).toHaveAttribute('data-kept');
-      const title = await page.title();
-      const dataTransfer = await page.evaluateHandle(
-        ([name, text]) => {
-          const data = new DataTransfer();
-          data.items.add(new File([text], name));
-          return data;
-        },
-        [basename(file), readFileSync(join(release.folder, file), 'utf8')],
-      );
-      await page.dispatchEvent('body', 'drop', { dataTransfer });
-      await page.waitForFunction((before) => document.title !== before, title);
+      await dropFile(page, basename(file), readFileSync(join(release.folder, file), 'utf8'));
       await expectShown(page, shows);
     },
   }));
+
+const htmlChecks = (release) =>
+  samplesOf(release, 'html-files')
+    .filter(({ contents, words, address }) => contents.runs ?? words ?? address)
+    .map(({ name, html, contents, words = [], address }) => ({
+      kind: 'HTML file',
+      name,
+      data: [html, contents, words, address],
+      async run(page) {
+        if (page.url() === 'about:blank') await openPage(page);
+        await dropFile(page, 'mine.html', withFiller(html));
+        if (contents.runs) await expectShown(page, contents);
+        for (const text of words) await expect(page.getByTestId(/^(?:course|study)$/)).toContainText(text, patiently);
+        if (address) await expect(page).toHaveURL(({ hash }) => hash.startsWith(address));
+      },
+    }));
 
 const savedRunChecks = (release) =>
   samplesOf(release, 'saved-runs').map(({ name, stored, runs }) => ({
@@ -130,25 +138,28 @@ const savedRunChecks = (release) =>
   }));
 
 const studyChecks = (release) =>
-  samplesOf(release, 'study').map(({ name, stored, link = '#study', tab, files, words = [], marks, grades }) => ({
-    kind: tab === 'teacher' ? 'grading' : 'study',
-    name,
-    data: [stored, link, tab, files && filesOf(release, ...files), words, marks, grades],
-    // Assignments and progress stay in the storage, where the next sample would find them.
-    isAlone: stored !== undefined || tab !== 'teacher',
-    async run(page) {
-      if (stored) await fillStorage(page, stored);
-      await page.goto(`/${link}`);
-      await page.getByTestId('study').waitFor();
-      if (tab === 'teacher') await openHomework(page);
-      else if (tab) await page.getByTestId(`study-tab-${tab}`).click();
-      if (files && grades) await expect(page.getByTestId('study-grades')).toHaveCount(0);
-      if (files) await page.getByTestId('study-open').setInputFiles(files.map((file) => join(release.folder, file)));
-      for (const text of words) await expect(page.getByTestId('study')).toContainText(text);
-      if (marks) await expect.poll(() => questionMarks(page)).toMatchObject(marks);
-      if (grades) await expect.poll(() => gradeRows(page)).toEqual(grades);
-    },
-  }));
+  samplesOf(release, 'study').map(
+    ({ name, stored, link = '#study', tab, files, words = [], marks, grades, gradebook }) => ({
+      kind: tab === 'teacher' ? 'grading' : 'study',
+      name,
+      data: [stored, link, tab, files && filesOf(release, ...files), words, marks, grades, gradebook],
+      // Assignments and progress stay in the storage, where the next sample would find them.
+      isAlone: stored !== undefined || tab !== 'teacher',
+      async run(page) {
+        if (stored) await fillStorage(page, stored);
+        await page.goto(`/${link}`);
+        await page.getByTestId('study').waitFor();
+        if (tab === 'teacher') await openHomework(page);
+        else if (tab) await page.getByTestId(`study-tab-${tab}`).click();
+        if (files && grades) await expect(page.getByTestId('study-grades')).toHaveCount(0);
+        if (files) await page.getByTestId('study-open').setInputFiles(files.map((file) => join(release.folder, file)));
+        for (const text of words) await expect(page.getByTestId('study')).toContainText(text);
+        if (marks) await expect.poll(() => questionMarks(page)).toMatchObject(marks);
+        if (grades) await expect.poll(() => gradeRows(page)).toEqual(grades);
+        if (gradebook) expect(await gradebookOn(page)).toBe(gradebook);
+      },
+    }),
+  );
 
 function courseChecks(release) {
   const samples = samplesOf(release, 'course').filter(({ words, marks, csv }) => words ?? marks ?? csv);
@@ -212,6 +223,7 @@ const allChecks = [
   pairChecks,
   linkChecks,
   fileChecks,
+  htmlChecks,
   savedRunChecks,
   studyChecks,
   courseChecks,
@@ -233,3 +245,10 @@ for (const call of new Set(hostings.map((each) => each.call)))
     const today = await hosted(samples[0].args);
     for (const { release, seen } of samples) expect(today, release.name).toMatchObject(seen);
   });
+
+for (const release of releases())
+  for (const { seen, ...call } of samplesOf(release, 'packs'))
+    test(`a call of ${release.name} works: ${call.args.join(' ').slice(0, 60)}`, async () => {
+      const { packed } = await import('../scripts/release/packing');
+      expect(await packed(call, release.folder)).toMatchObject(seen);
+    });

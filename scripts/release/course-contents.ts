@@ -27,6 +27,7 @@ import { readDesk } from '../../src/features/practice/model/desk-shelf';
 import { progressSchema } from '../../src/features/practice/model/progress';
 import { routeAt } from '../../src/state/page/routes';
 import { updatedNotes } from './anki-notes';
+import { cardsIn, questionFigureIn } from './figure-contents';
 import type { CourseSample } from './samples';
 import { courseOf } from './shows';
 
@@ -56,6 +57,10 @@ export function contentsOf({ kind, name, link, links = [], stored, file }: Sourc
     case 'typed lesson':
       // It names no revision, so it runs on the engine of the day.
       return lectureIn(text, wordsIn);
+    case 'flash cards':
+      return cardsIn(text ?? '');
+    case 'question':
+      return questionFigureIn(text ?? '');
     case 'deck':
       return lectureIn(text, wordsIn, importLesson);
     case 'lecture file':
@@ -135,7 +140,7 @@ function wordsIn(stop: PerformedStop): object {
     goal: stop.kind === 'try' ? stop.condition : null,
     picture: stop.picture,
     history: stop.history,
-    comments: stop.comments,
+    comments: stop.comments ?? null,
     page: stop.page,
     voteLines: en && [false, true].map((isTurned) => plainText(phrasesIn(voteLine(stop, en, isTurned)))),
     blocks: en?.blocks.map((block) => (block.type === 'code' ? block.text : block.type)),

@@ -95,6 +95,20 @@ export async function makeReportCalls(folder: string): Promise<readonly Call[]> 
   return calls;
 }
 
+/** The report and the diagram of an idle Raft, which fold its heartbeats unless they get `--every-step`. */
+export async function makeUnfoldedCalls(folder: string): Promise<readonly Call[]> {
+  const { calls, call, save } = recorderIn(folder);
+  const scenario = save('idle.txt', '---\nprotocol: raft\nservers: 3\n---\nrun settled\nrun 300ms\n');
+  const { output } = await outcomeOf({ args: ['run', scenario, '--format', 'trace'] }, folder);
+  for (const line of [`run ${scenario}`, `replay ${save('idle.trace.json', output)}`])
+    for (const format of ['html', 'svg'])
+      await call(`${line} --format ${format} --every-step`, () => ({
+        words: [`</${format}>`],
+        unfolds: 'AppendEntries',
+      }));
+  return calls;
+}
+
 /** Calls each command, and records what a program can rely on. */
 export async function makeCalls(folder: string): Promise<readonly Call[]> {
   const { calls, call, save } = recorderIn(folder);

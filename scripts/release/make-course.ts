@@ -7,8 +7,10 @@ import { stopNameAt } from '../../src/engine/lessons/stop-names';
 import { addressOf } from '../../src/state/page/routes';
 import { contentsOf } from './course-contents';
 import { makeConvertedDecks, makeDecks } from './make-decks';
+import { makeFigures } from './make-figures';
+import { makeHiddenDecks } from './make-hidden-decks';
 import { type Made, writeFullLecture, writeLecture } from './make-lectures';
-import { makePdfLecture } from './make-pdf-lecture';
+import { makePdfLecture, makePdfVote } from './make-pdf-lecture';
 import { makeStudyAids } from './make-study-aids';
 import { downloadOf, readStorage } from './page';
 import type { CourseSample } from './samples';
@@ -67,7 +69,10 @@ export async function makeCourse(visit: Visit, folder: string): Promise<readonly
   const others = [
     ...(await makeDecks(visit, folder)),
     ...makeConvertedDecks(folder),
+    ...makeHiddenDecks(folder),
+    ...(await makeFigures(visit, folder)),
     ...(await makePdfLecture(visit, folder)),
+    ...(await makePdfVote(visit, folder)),
     ...(await makeStudyAids(visit, folder)),
   ];
   return withContents([...lessons, ...progress, ...samples, ...full, ...ofClass, ...others], folder);

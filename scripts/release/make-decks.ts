@@ -29,7 +29,7 @@ export const makeConvertedDecks = (folder: string): readonly Made[] =>
     return { kind: 'deck', name, link: '#teach', file, words: [`Votes in ${name}`] };
   });
 
-const pixel =
+export const pixel =
   'data:image/png;base64,iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==';
 
 const marp = `---

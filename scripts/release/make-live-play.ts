@@ -1,4 +1,4 @@
-// Runs that a user makes on the page itself: with the four buttons, in the tree, and with zkCli.
+// Runs that a user makes on the page itself: with the four buttons, with those for the size, in the tree, and with zkCli.
 import type { Page } from '@playwright/test';
 import { packages } from '../../src/protocols/packages';
 import { savedRunsOn } from './make-stored';
@@ -11,10 +11,16 @@ type Links = readonly Samples['links'][];
 
 export async function makeLivePlay(
   visit: Visit,
+  plays: Readonly<Record<string, (page: Page) => Promise<Links>>> = {
+    buttons: pressButtons,
+    tree: editTree,
+    zkCli: typeCommands,
+    resized: resizeClusters,
+  },
 ): Promise<{ readonly links: Links; readonly saved: readonly Samples['saved-runs'][] }> {
   const links: Samples['links'][] = [];
   const saved: Samples['saved-runs'][] = [];
-  for (const [name, play] of Object.entries({ buttons: pressButtons, tree: editTree, zkCli: typeCommands }))
+  for (const [name, play] of Object.entries(plays))
     await visit(async (page) => {
       await page.goto('/');
       await page.locator('html[data-kept]').waitFor();
@@ -28,9 +34,7 @@ export async function makeLivePlay(
 async function pressButtons(page: Page): Promise<Links> {
   const links: Samples['links'][] = [];
   for (const { protocols } of packages.flatMap(({ tabs = [] }) => tabs)) {
-    const tab = page.getByTestId(`protocol-${protocols[0]}`);
-    await tab.click();
-    await tab.and(page.locator('[aria-current=true]')).waitFor();
+    await openTab(page, `${protocols[0]}`);
     await toEnd(page);
     // The kill interrupts this write.
     await page.getByTestId('act-write').click();
@@ -41,6 +45,32 @@ async function pressButtons(page: Page): Promise<Links> {
     links.push(await shared(page, `${protocols[0]}, buttons`));
   }
   return links;
+}
+
+export async function resizeClusters(page: Page): Promise<Links> {
+  const links: Samples['links'][] = [];
+  for (const [protocol, button] of Object.entries({
+    zookeeper: 'fewer',
+    raft: 'more',
+    paxos: 'more',
+    'two-phase-commit': 'more',
+  })) {
+    await openTab(page, protocol);
+    const before = await page.getByTestId('size').getAttribute('data-count');
+    await page.getByTestId(`size-${button}`).click();
+    await page.locator(`[data-testid=size]:not([data-count="${before}"])`).waitFor();
+    await toEnd(page);
+    await page.getByTestId('act-split').click();
+    await toEnd(page);
+    links.push(await shared(page, `${protocol}, resized`));
+  }
+  return links;
+}
+
+async function openTab(page: Page, protocol: string): Promise<void> {
+  const tab = page.getByTestId(`protocol-${protocol}`);
+  await tab.click();
+  await tab.and(page.locator('[aria-current=true]')).waitFor();
 }
 
 async function editTree(page: Page): Promise<Links> {

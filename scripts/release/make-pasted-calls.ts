@@ -84,3 +84,55 @@ export async function makePastedCalls(folder: string): Promise<readonly Call[]> 
   await callEach('logs', logs, findings);
   return calls;
 }
+
+const exerciseRows: typeof rows = {
+  'rows-paxos.txt': ['Acceptor 1: 3:x', 'Acceptor 2: 3:x', 'Acceptor 3: 1:y'],
+  'rows-promises.txt': ['A1: promised 5, accepted (3, x)', 'A2: promised 5', 'A3: promised 3, accepted (2, y)'],
+  'rows-in-prose.txt': [
+    'Question 2',
+    'Consider these logs.',
+    'S1: 1 1',
+    'S2: 1 1 2',
+    'S3: 1',
+    'commitIndex = 2',
+    'Who can win?',
+  ],
+  'rows-far-apart.txt': ['S1: 3.6100 4.1', 'S2: 3.6100 4.1', 'S3: 3.90599'],
+};
+
+const exerciseHistories: typeof rows = {
+  'history-titled.txt': ['Exercise 4', 'P1: W(x)1 W(x)2', 'P2: R(x)2 R(x)1', 'Is this sequentially consistent?'],
+  'history-in-prose.txt': ['Consider this history.', 'A 0..1 write x 1', 'B 2..3 read x 1', 'Is this linearizable?'],
+};
+
+/** A line without a prompt must not run. */
+const tutorials: readonly (readonly string[])[] = [
+  [
+    'First create a node:',
+    '[zk: localhost:2181(CONNECTED) 0] create /app one',
+    'create /skipped x',
+    '[zkshell: 1] set /app two',
+    '[zkshell: 2] ls /',
+    '[zkshell: 3] stat /app',
+    '$ echo ruok | nc localhost 2181',
+  ],
+  [
+    '> create /app one',
+    'create /skipped x',
+    '> set /app two',
+    '> ls /',
+    '> stat /app',
+    '$ echo ruok | nc localhost 2181',
+  ],
+];
+
+/** Whole exercises and tutorials, with the text around their rows. */
+export async function makeExerciseCalls(folder: string): Promise<readonly Call[]> {
+  const { calls, call, save } = recorderIn(folder);
+  for (const [command, files] of Object.entries({ explain: exerciseRows, history: exerciseHistories }))
+    for (const [name, lines] of Object.entries(files))
+      await call(`${command} ${save(name, `${lines.join('\n')}\n`)} --format json`, verdict);
+  const words = ['Created /app', '[app, zookeeper]', 'dataVersion = 1', 'imok'];
+  for (const lines of tutorials) await call('console', () => ({ words }), `${lines.join('\n')}\n`);
+  return calls;
+}

@@ -1,4 +1,4 @@
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { fileId } from '../../src/engine/lessons/file-id';
@@ -59,18 +59,33 @@ page 3
 export function makePdfLecture(visit: Visit, folder: string): Promise<readonly Made[]> {
   const slides = samplePdf({ pages: 3, noise: 16 });
   writeFileSync(join(folder, pdf), slides);
-  const buffer = Buffer.from(zipLecture(lectureWith(fileId(slides)), slides));
   return visit(async (page) => {
-    await page.goto('/#teach');
-    await page.getByTestId('lecture-open').setInputFiles({ name: 'mine.zip', mimeType: 'application/zip', buffer });
-    await page.locator('[data-testid=pdf-page][data-state=drawn]').first().waitFor();
+    await openWithPdf(page, lectureWith(fileId(slides)), slides);
     const lecture = { title, headline: onFirstPage, note: 'All logs are equal.', file: zippedLecture };
     const { link, samples } = await keepLecture(page, lecture, folder);
-    return [
-      ...samples.map((sample) => (sample.kind === 'lecture link' ? { ...sample, pdf } : sample)),
-      ...(await visit((phone) => followLecture(page, phone, link))),
-    ];
+    return [...samples.map(withPdf), ...(await visit((phone) => followLecture(page, phone, link)))];
   });
+}
+
+/** A vote on a page of the PDF, which `folder` must have. */
+export function makePdfVote(visit: Visit, folder: string): Promise<readonly Made[]> {
+  const slides = readFileSync(join(folder, pdf));
+  const lecture = { title: 'Week 11', headline: 'Does it matter?', note: 'Not at all', file: 'files/pdf-vote.zip' };
+  const head = `---\nversion: 2\ntitle: ${lecture.title}\npdf: ${fileId(slides)}\n---\n`;
+  const vote = `## predict: ${lecture.headline}\n\n~~~stage\npage 2\nanswer 2\n~~~\n\n- ${lecture.note}\n- Yes\n`;
+  return visit(async (page) => {
+    await openWithPdf(page, head + vote, slides);
+    return (await keepLecture(page, lecture, folder)).samples.map(withPdf);
+  });
+}
+
+const withPdf = (sample: Made): Made => (sample.kind === 'lecture link' ? { ...sample, pdf } : sample);
+
+async function openWithPdf(page: Page, text: string, slides: Uint8Array): Promise<void> {
+  const buffer = Buffer.from(zipLecture(text, slides));
+  await page.goto('/#teach');
+  await page.getByTestId('lecture-open').setInputFiles({ name: 'mine.zip', mimeType: 'application/zip', buffer });
+  await page.locator('[data-testid=pdf-page][data-state=drawn]').first().waitFor();
 }
 
 /** A phone answers wrongly, and follows to the next page. Then both browsers leave, while the class still runs. */

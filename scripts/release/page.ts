@@ -1,4 +1,5 @@
 // Reads and fills the page in a browser, for `npm run release` and for the tests of what it writes.
+import { readFileSync } from 'node:fs';
 import type { Download, Locator, Page } from '@playwright/test';
 import type { Message, Shows, Stored } from './samples';
 
@@ -68,19 +69,40 @@ export function untilShown(page: Page, { playheads: [step = 0, second] }: Pick<S
 }
 
 /** The fragment of the link that the page offers. It contains every branch and both runs of a pair. */
-export async function sharedLink(page: Page): Promise<string> {
+export const sharedLink = async (page: Page): Promise<string> => (await sharedAddress(page)).hash;
+
+export async function sharedAddress(page: Page): Promise<URL> {
   await page.getByTestId('open-share').click();
   const field = await page.getByTestId('share-link').elementHandle();
   await page.waitForFunction((input) => (input as HTMLInputElement).value.includes('#'), field);
   const link = await page.getByTestId('share-link').inputValue();
   await page.keyboard.press('Escape');
-  return new URL(link).hash;
+  return new URL(link);
 }
 
 /** Clicks the button with this test id, and returns the file that it saves. */
 export async function downloadOf(page: Page, button: string): Promise<Download> {
   const [download] = await Promise.all([page.waitForEvent('download'), page.getByTestId(button).click()]);
   return download;
+}
+
+export const gradebookOn = async (page: Page): Promise<string> =>
+  readFileSync(await (await downloadOf(page, 'study-save-gradebook')).path(), 'utf8');
+
+/** Drops a file on a page that shows a run, and waits until it shows something else. */
+export async function dropFile(page: Page, name: string, text: string): Promise<void> {
+  await page.locator('html[data-kept]').waitFor();
+  const title = await page.title();
+  const dataTransfer = await page.evaluateHandle(
+    (file) => {
+      const data = new DataTransfer();
+      data.items.add(new File([file.text], file.name));
+      return data;
+    },
+    { name, text },
+  );
+  await page.dispatchEvent('body', 'drop', { dataTransfer });
+  await page.waitForFunction((before) => document.title !== before, title);
 }
 
 /** Opens the list of saved runs, and returns the button of each. */

@@ -45,6 +45,10 @@ export interface Call {
   readonly course?: Course;
   readonly scores?: Readonly<Record<string, string>>;
   readonly words?: readonly string[];
+  /** The whole output. */
+  readonly text?: string;
+  /** A word that the output has more often than without `--every-step`. */
+  readonly unfolds?: string;
   readonly ids?: readonly string[];
   /** The right answer to a search that has stopped at its limit. A later version may find it. */
   readonly onceDecided?: Pick<Call, 'status' | 'fields'>;
@@ -59,6 +63,7 @@ export interface StudySample {
   readonly words?: readonly string[];
   readonly marks?: Readonly<Record<string, string>>;
   readonly grades?: readonly string[];
+  readonly gradebook?: string;
 }
 
 export interface CourseSample {
@@ -66,6 +71,8 @@ export interface CourseSample {
     | `lesson ${'link' | 'progress'}`
     | `lecture ${'file' | 'link' | 'record'}`
     | 'typed lesson'
+    | 'flash cards'
+    | 'question'
     | 'deck'
     | 'progress file'
     | 'interview'
@@ -97,6 +104,9 @@ export interface ScreenSample {
     | 'notes'
     | 'zoo.cfg'
     | 'settings'
+    | 'pace'
+    | 'public address'
+    | 'scenario'
     | 'tool'
     | 'history'
     | 'rule'
@@ -108,9 +118,9 @@ export interface ScreenSample {
     | 'frame';
   readonly link: string;
   readonly stored?: Stored;
-  /** The server of the page has it under this path. */
+  /** The server of the page has it under this path. A scenario is dropped on the page. */
   readonly file?: string;
-  /** An id in the list, a name in the title of a background page, or the code of a class. */
+  /** An id in the list, a name in the title of a background page, the code of a class, or a sheet of Inside. */
   readonly item?: string;
   readonly seen: object;
 }
@@ -137,7 +147,18 @@ export interface Samples {
   };
   readonly screens: ScreenSample;
   readonly calls: Call;
-  readonly 'html-files': { readonly name: string; readonly html: string; readonly contents: object };
+  readonly 'html-files': {
+    readonly name: string;
+    readonly html: string;
+    readonly contents: object;
+    readonly words?: readonly string[];
+    /** How the fragment begins once the page has opened the file. */
+    readonly address?: string;
+  };
+  readonly packs: Pick<Call, 'args' | 'input'> & {
+    /** `contents` is null if the call writes no file. */
+    readonly seen: { readonly status: number | null; readonly contents: object | null };
+  };
   readonly 'rule-inputs': { readonly rule: string; readonly scenario: string; readonly inputs: readonly unknown[] };
   readonly hosting: { readonly args: readonly string[]; readonly seen: object };
 }

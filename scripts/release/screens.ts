@@ -1,7 +1,8 @@
 // Maps the samples of `screens.json` to today's screens.
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { FrameLocator, Locator, Page } from '@playwright/test';
-import { fillStorage, openFrame, sharedLink, untilOpened } from './page';
+import { dropFile, fillStorage, openFrame, sharedAddress, sharedLink, untilOpened } from './page';
 import type { ScreenSample } from './samples';
 
 /** Opens a sample, waits for its `item`, and reads the values on the screen. It reads no sentence of the page. */
@@ -37,6 +38,19 @@ export async function seenOn(
       return page
         .locator('html')
         .evaluate(({ lang, dataset }: HTMLElement) => ({ language: lang, theme: dataset.theme }));
+    case 'pace':
+      await untilOpened(page);
+      // The menu has only the speeds until Play has started.
+      await page.getByTestId('speed').locator('[value=explain]').waitFor({ state: 'attached' });
+      return { explainsEveryStep: (await page.getByTestId('speed').inputValue()) === 'explain' };
+    case 'public address': {
+      await untilOpened(page);
+      const { origin, pathname } = await sharedAddress(page);
+      return { address: origin + pathname };
+    }
+    case 'scenario':
+      await dropFile(page, 'mine.txt', readFileSync(join(folder, file ?? ''), 'utf8'));
+      return { view: (await runOn(page, item)).view };
     case 'tool':
       await page.locator(`${tools[link]}:visible`).first().waitFor();
       return { address: new URL(page.url()).hash };
@@ -60,10 +74,10 @@ export async function seenOn(
       return {};
     case 'run':
       await untilOpened(page);
-      return runOn(page);
+      return runOn(page, item);
     case 'frame':
       await page.waitForFunction('reports.length > 0');
-      return runOn(page.frameLocator('iframe'));
+      return runOn(page.frameLocator('iframe'), item);
     case 'trace': {
       await untilOpened(page);
       // Only this kind needs the engine.
@@ -94,7 +108,8 @@ export const toolLinks: readonly string[] = Object.keys(tools);
 
 export const codeField = (page: Page): Locator => page.locator('.cm-content');
 
-async function runOn(page: Page | FrameLocator): Promise<ScreenSample['seen']> {
+async function runOn(page: Page | FrameLocator, sheet?: string): Promise<Readonly<Record<string, unknown>>> {
+  if (sheet) await page.locator(`[data-testid=inside][data-sheet=${sheet}]`).waitFor();
   const view = await page
     .locator('[data-testid^=view-][aria-selected=true]')
     .evaluate(({ dataset }) => dataset.testid?.replace('view-', ''));

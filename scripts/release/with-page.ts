@@ -8,15 +8,15 @@ import { findBrowser } from '../find-browser.mjs';
 /** Gives `use` a page with empty storage. */
 export type Visit = <T>(use: (page: Page) => Promise<T>) => Promise<T>;
 
-/** Builds the page, and serves it with a relay to a browser while `work` runs. */
-export async function withPage(work: (visit: Visit) => Promise<void>): Promise<void> {
-  execSync('npx vite build --logLevel error', { stdio: 'inherit' });
+/** Builds the command and the page, and serves the page with a relay to a browser while `work` runs. */
+export async function withPage<T>(work: (visit: Visit) => Promise<T>): Promise<T> {
+  execSync('npm run --silent build -- --logLevel error', { stdio: 'inherit' });
   const executablePath = findBrowser();
   const browser = await chromium.launch({ args: ['--disable-gpu'], ...(executablePath ? { executablePath } : {}) });
   const server = await preview({ logLevel: 'warn', preview: { host: '127.0.0.1', port: 0 } });
   const stopRelay = attachRelay(server.httpServer as Server);
   try {
-    await work(async (use) => {
+    return await work(async (use) => {
       const page = await browser.newPage({
         baseURL: server.resolvedUrls?.local[0] ?? '',
         locale: 'en-US',

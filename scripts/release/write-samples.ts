@@ -4,12 +4,23 @@ import '../../src/cli/provide-texts';
 import { engineVersion } from '../../src/engine/trace-formats/version';
 import { makeHosting } from './hosting';
 import { makeHtmlFiles } from './html-files';
-import { makeCalls, makeFileCalls, makeLogCalls, makeOutputCalls, makeReportCalls } from './make-calls';
+import {
+  makeCalls,
+  makeFileCalls,
+  makeLogCalls,
+  makeOutputCalls,
+  makeReportCalls,
+  makeUnfoldedCalls,
+} from './make-calls';
+import { makeChoiceScreens } from './make-choice-screens';
 import { makeCourse } from './make-course';
 import { makeEmbeds } from './make-embeds';
+import { makeFigureCalls } from './make-figures';
+import { makeGradebooks } from './make-gradebooks';
 import { homeworkFiles, makeHomework, makeReachedGoal } from './make-homework';
 import { makeLivePlay } from './make-live-play';
-import { makePastedCalls } from './make-pasted-calls';
+import { makePacks } from './make-packs';
+import { makeExerciseCalls, makePastedCalls } from './make-pasted-calls';
 import { zippedLecture } from './make-pdf-lecture';
 import {
   examples,
@@ -19,6 +30,7 @@ import {
   makeLinks,
   makeScenarioLinks,
 } from './make-runs';
+import { makeSavedPages } from './make-saved-pages';
 import { makeScreens } from './make-screens';
 import { makeFindings, makeSavedRuns, withJoinedPairs } from './make-stored';
 import { makeStudy } from './make-study';
@@ -42,15 +54,21 @@ export async function writeSamples(folder: string, commit: string): Promise<void
   const files = [...makeFiles(chosen, folder), ...(await makeLateClientsFiles(folder))];
   write('opened-files', files);
   write('scenario-links', await makeScenarioLinks());
-  await withPage(async (visit) => {
+  const { gradebookCalls, savedPages } = await withPage(async (visit) => {
     write('embeds', await makeEmbeds(visit, links));
-    write('study', [
+    const study = [
       ...(await makeStudy(visit, folder)),
       ...(await makeHomework(visit, folder)),
       ...(await makeReachedGoal(visit, folder)),
-    ]);
+    ];
+    const gradebooks = await makeGradebooks(visit, folder);
+    write('study', [...study, gradebooks.stored]);
     write('course', await makeCourse(visit, folder));
-    write('screens', [...(await makeScreens(visit, folder)), ...(await makeToolScreens(visit, folder))]);
+    write('screens', [
+      ...(await makeScreens(visit, folder)),
+      ...(await makeToolScreens(visit, folder)),
+      ...(await makeChoiceScreens(visit, folder)),
+    ]);
     const live = await makeLivePlay(visit);
     write('saved-runs', [await makeSavedRuns(visit, links), ...live.saved]);
     write('links', [
@@ -59,9 +77,11 @@ export async function writeSamples(folder: string, commit: string): Promise<void
       await makeLateClientsLink(),
       ...live.links,
     ]);
+    return { gradebookCalls: gradebooks.calls, savedPages: await makeSavedPages(visit, folder) };
   });
   const ofRun = files.slice(0, 1).map(({ file }) => file);
-  write('html-files', await makeHtmlFiles(folder, [...ofRun, zippedLecture, homeworkFiles[0]]));
+  write('html-files', [...(await makeHtmlFiles(folder, [...ofRun, zippedLecture, homeworkFiles[0]])), ...savedPages]);
+  write('packs', await makePacks(folder, savedPages));
   write('rule-inputs', await makeRuleInputs());
   write('hosting', await makeHosting());
   write('calls', [
@@ -74,5 +94,9 @@ export async function writeSamples(folder: string, commit: string): Promise<void
     ...(await makeTeacherCalls(folder)),
     ...(await makeSlideCalls(folder)),
     ...(await makePastedCalls(folder)),
+    ...(await makeExerciseCalls(folder)),
+    ...(await makeFigureCalls(folder)),
+    ...(await makeUnfoldedCalls(folder)),
+    ...gradebookCalls,
   ]);
 }

@@ -5,6 +5,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { contentsOf } from '../../scripts/release/course-contents';
 import { contentsOfHtml } from '../../scripts/release/html-files';
 import { courseIn, idsIn, jsonIn, outcomeOf, scoresIn, shapeOf } from '../../scripts/release/outputs';
+import { withFiller } from '../../scripts/release/page-bulk';
 import { inputsOf } from '../../scripts/release/rule-inputs';
 import { releases, samplesOf } from '../../scripts/release/samples';
 import { known, opened, playedOn, showsOf, showsOfLink } from '../../scripts/release/shows';
@@ -23,6 +24,8 @@ it('finds the releases by their folders', () => {
       '9b521261-more',
       'bbfd09a7',
       'bbfd09a7-more',
+      'e263c2e5',
+      'e263c2e5-more',
       'e41f8297',
       'ee920b51',
       'ee920b51-more',
@@ -74,7 +77,7 @@ describe.each(releases())('what $name has made', (release) => {
   });
 
   it.each(samplesOf(release, 'html-files'))('opens as an HTML file: $name', async ({ html, contents }) => {
-    expect(await contentsOfHtml(html)).toMatchObject(contents);
+    expect(await contentsOfHtml(withFiller(html))).toMatchObject(contents);
   });
 
   it.each(samplesOf(release, 'rule-inputs'))('gives $rule the same inputs', async ({ scenario, inputs }) => {
@@ -88,7 +91,7 @@ describe.each(releases())('what $name has made', (release) => {
     const { args, input, lines, status, onceDecided, ...expected } = { ...call, ...decided };
     expect(outcome.status, outcome.errors.join('\n')).toBe(status);
     // A kind of expectation that has no check fails here.
-    for (const [kind, value] of Object.entries(expected)) checks[kind](outcome.output, value, call);
+    for (const [kind, value] of Object.entries(expected)) await checks[kind](outcome.output, value, call, release);
   });
 });
 
@@ -105,6 +108,12 @@ const checks = {
   course: (output, course) => expect(courseIn(output)).toEqual(course),
   scores: (output, scores) => expect(scoresIn(output)).toEqual(scores),
   words: (output, words) => expect(lacking(words, output)).toEqual([]),
+  text: (output, text) => expect(output).toBe(text),
+  unfolds: async (output, word, { args }, { folder }) => {
+    const folded = await outcomeOf({ args: args.filter((arg) => arg !== '--every-step') }, folder);
+    expect(folded.status).toBe(0);
+    expect(output.split(word).length).toBeGreaterThan(folded.output.split(word).length);
+  },
   ids: (output, ids) => expect(lacking(ids, idsIn(output))).toEqual([]),
 };
 

@@ -1,0 +1,35 @@
+// Reads the figures of a user's questions and flash cards. They run on the engine of the day, so no value counts steps.
+import { entries } from '../../src/cli/entries';
+import { shippedLibrary } from '../../src/cli/lesson-files';
+import { readStudyFile } from '../../src/cli/study-files';
+import { flashCardsOf } from '../../src/engine/lessons/flash-cards';
+import { readLesson } from '../../src/engine/lessons/read-lesson';
+import type { Tried } from '../../src/engine/questions/mistake';
+import { readQuestion } from '../../src/engine/questions/question';
+import { standardFigure } from '../../src/features/practice/model/standard-figure';
+import type { Subject } from '../../src/features/practice/model/subjects';
+
+export const questionFigureIn = (text: string): object | null =>
+  figureOf(orThrow(readStudyFile({ file: 'mine.txt', text }, readQuestion)));
+
+export const cardsIn = (text: string): readonly object[] =>
+  flashCardsOf(orThrow(readLesson({ file: 'mine.md', text }))).map((card) => ({
+    id: card.id,
+    first: card.first,
+    texts: card.texts,
+    figure: figureOf(card),
+  }));
+
+function figureOf(source: Subject['source']): object | null {
+  const { figure } = source;
+  const made = standardFigure(source, shippedLibrary(entries));
+  if (made === null || figure === null || figure.view === 'table') return figure;
+  const { view, caption, lanes } = orThrow(made);
+  const lines = (['from', 'until', 'messages', 'marks'] as const).map((key) => [key, figure[key]?.text]);
+  return { view, caption, lanes, more: figure.more.map(({ text }) => text), ...Object.fromEntries(lines) };
+}
+
+function orThrow<T>(tried: Tried<T>): T {
+  if (!tried.ok) throw new Error(JSON.stringify(tried.problem));
+  return tried.value;
+}

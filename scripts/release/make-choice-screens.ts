@@ -1,0 +1,58 @@
+import type { Page } from '@playwright/test';
+import { sheetNames } from '../../src/engine/kernel/sheet-names';
+import { recorderIn } from './make-calls';
+import { readStorage, sharedLink, untilOpened } from './page';
+import type { ScreenSample } from './samples';
+import { seenOn } from './screens';
+import type { Visit } from './with-page';
+
+type Unseen = Omit<ScreenSample, 'seen'>;
+
+const place = 'scenario=session-stale-read&step=100';
+
+/** A chosen sheet, flash card, pace or public address. Another browser reads each of them. */
+export async function makeChoiceScreens(visit: Visit, folder: string): Promise<readonly ScreenSample[]> {
+  // Auto would choose another sheet in this run, and at `place`.
+  const file = recorderIn(folder).save('with-view.txt', '---\nservers: 3\nview: inside requests\n---\nrun settled\n');
+  const made: readonly Unseen[] = [
+    ...(await visit(shareSheets)),
+    { kind: 'run', link: `?${place}&view=inside&sheet=watches`, item: 'watches' },
+    { kind: 'frame', link: `?embed&view=inside&sheet=watches#${place}`, item: 'watches' },
+    { kind: 'scenario', link: '', file, item: 'requests' },
+    { kind: 'list', link: '#question=the-log.explain-raft', item: 'the-log.explain-raft' },
+    await visit(choosePace),
+    await visit(chooseAddress),
+  ];
+  const samples: ScreenSample[] = [];
+  for (const sample of made) samples.push({ ...sample, seen: await visit((page) => seenOn(page, sample, folder)) });
+  return samples;
+}
+
+/** A link to each sheet, and one to the last sheet in a run with an act. */
+async function shareSheets(page: Page): Promise<readonly Unseen[]> {
+  const made: Unseen[] = [];
+  for (const item of sheetNames) {
+    await page.goto(`/#${place}&view=inside&sheet=${item}`);
+    await page.locator(`[data-sheet=${item}]`).waitFor();
+    made.push({ kind: 'run', link: await sharedLink(page), item });
+  }
+  for (const key of ['End', 'k', 'End']) await page.locator('body').press(key);
+  return [...made, { ...made.at(-1), kind: 'run', link: await sharedLink(page) }];
+}
+
+async function choosePace(page: Page): Promise<Unseen> {
+  await page.goto('/');
+  await untilOpened(page);
+  await page.getByTestId('speed').selectOption('explain');
+  return { kind: 'pace', link: '', stored: await readStorage(page) };
+}
+
+async function chooseAddress(page: Page): Promise<Unseen> {
+  await page.goto('/');
+  await untilOpened(page);
+  await page.getByTestId('open-share').click();
+  await page.getByText('Public address', { exact: true }).click();
+  await page.getByTestId('public-address').fill('https://pages.test/ensemble/');
+  await page.getByRole('button', { name: 'Save the address' }).click();
+  return { kind: 'public address', link: '', stored: await readStorage(page) };
+}
