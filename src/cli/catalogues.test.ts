@@ -11,9 +11,9 @@ const [reference, ...others] = languages;
 
 describe('catalogues', () => {
   it.each(languages)('lists every file of %s', (language) => {
-    const files = readdirSync(join(import.meta.dirname, '../engine/i18n', language)).map((name) =>
-      name.replace(/\.json$/, ''),
-    );
+    const files = readdirSync(join(import.meta.dirname, '../engine/i18n', language))
+      .filter((name) => name.endsWith('.json'))
+      .map((name) => name.replace(/\.json$/, ''));
     expect(files.length).toBeGreaterThan(10);
     const expected = [...files, ...new Set(packages.map(({ name, catalogue = name }) => catalogue))];
     expect(Object.keys(catalogues[language]).sort()).toEqual(expected.sort());

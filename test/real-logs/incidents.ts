@@ -12,7 +12,7 @@ export const folder = join(import.meta.dirname, 'testdata');
 
 /** Recorded and written logs, with what really happened. testdata/README.md describes them. */
 export const incidents = readdirSync(folder)
-  .filter((name) => name !== 'README.md')
+  .filter((name) => name !== 'README.md' && !name.startsWith('.'))
   .map((name) => {
     const truth = JSON.parse(readFileSync(join(folder, name, 'truth.json'), 'utf8'));
     const textOf = (file) => gunzipSync(readFileSync(join(folder, name, `${file}.gz`))).toString();

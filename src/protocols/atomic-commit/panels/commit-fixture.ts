@@ -12,9 +12,9 @@ const folder = join('src', 'protocols', 'atomic-commit', 'scenarios');
 
 export const commitRegistry: Registry = {
   entries: commitEntries as unknown as readonly ProtocolEntry[],
-  scenarios: readdirSync(folder).map((name) =>
-    sourceOf(name.replace(/\.txt$/, ''), readFileSync(join(folder, name), 'utf8')),
-  ),
+  scenarios: readdirSync(folder)
+    .filter((name) => name.endsWith('.txt'))
+    .map((name) => sourceOf(name.replace(/\.txt$/, ''), readFileSync(join(folder, name), 'utf8'))),
 };
 
 export function shipped(id: string): ScenarioSource {
