@@ -10,6 +10,7 @@ import { seedsOf } from '../share';
 import { clusterOf, effectOf } from './cluster';
 import { hastySentences } from './pace';
 import { afterRandomPresses, playOf } from './random-presses';
+import { afterAimedPresses } from './random-presses-aimed';
 import { checkSharedSentences } from './shared-truths';
 
 const setups: readonly string[] = [
@@ -56,22 +57,27 @@ it('tries every protocol', () => {
 });
 
 it.each(setups)('with %s, random presses are told truly, and Restore all brings service back', async (setup) => {
-  for (const seed of seedsOf(4)) {
-    const { getState } = await afterRandomPresses(setup, seed);
-    const where = (): string => [`seed ${seed}`, ...getState().commandLog.map(({ text }) => text)].join('; ');
-    expect(problemsIn(getState()), where()).toEqual([]);
-    pressButton(getState(), 'restore');
-    getState().toEnd();
-    expect(effectOf(getState(), 'restore'), where()).toBe('nothingBroken');
-    // A decided Paxos offers Start over. A client that asks anyway gets the decision.
-    if (effectOf(getState(), 'write') === 'startOver') getState().actByKey('write');
-    else expect(pressButton(getState(), 'write'), where()).toBe(true);
-    expect(last(currentTrace(getState()).head.world.requests)?.step, where()).toBe(getState().step);
-    getState().toEnd();
-    expectServedOrExplained(getState, where());
-    expect(problemsIn(getState()), where()).toEqual([]);
-  }
+  for (const seed of seedsOf(2)) expectTruthAndRecovery(await afterRandomPresses(setup, seed), seed);
 });
+
+it.each(setups)('with %s, faults during a recovery are told truly, and Restore all brings service back', (setup) => {
+  for (const seed of seedsOf(6)) expectTruthAndRecovery(afterAimedPresses(setup, seed), seed);
+});
+
+function expectTruthAndRecovery({ getState }: PlayerStore, seed: number): void {
+  const where = (): string => [`seed ${seed}`, ...getState().commandLog.map(({ text }) => text)].join('; ');
+  expect(problemsIn(getState()), where()).toEqual([]);
+  pressButton(getState(), 'restore');
+  getState().toEnd();
+  expect(effectOf(getState(), 'restore'), where()).toBe('nothingBroken');
+  // A decided Paxos offers Start over. A client that asks anyway gets the decision.
+  if (effectOf(getState(), 'write') === 'startOver') getState().actByKey('write');
+  else expect(pressButton(getState(), 'write'), where()).toBe(true);
+  expect(last(currentTrace(getState()).head.world.requests)?.step, where()).toBe(getState().step);
+  getState().toEnd();
+  expectServedOrExplained(getState, where());
+  expect(problemsIn(getState()), where()).toEqual([]);
+}
 
 /** At this pace, a change of the key sentences does not move the presses of a chosen seed. */
 const explained = { explainsEveryStep: true };

@@ -6,6 +6,7 @@ import { currentTrace } from '../../src/engine/runs/selectors';
 import type { Play } from '../../src/protocols/shared/test/play';
 import { buttonsOf, pressButton } from '../../src/state/player/acts/buttons';
 import type { PlayerState, PlayerStore } from '../../src/state/player/contract';
+import type { Clock } from '../../src/state/player/playback/playback';
 import { stillClock } from '../../src/state/player/player-fixture';
 import { atViewPosition } from '../../src/state/player/position';
 import { quickRun } from '../../src/state/player/story/played-run';
@@ -19,16 +20,10 @@ export async function afterRandomPresses(
   { explainsEveryStep = false } = {},
 ): Promise<PlayerStore> {
   const clock = stillClock();
-  // A client that joins a running cluster has another story than one that was there from the start.
-  const joins = setup.includes('C1: {start: later') ? 'start C1' : '';
-  const player = clusterOf(`${setup}; seed: ${seed}`, joins, clock);
+  const player = seededCluster(setup, seed, clock);
   player.setState({ explainsEveryStep });
   const { getState } = player;
-  let random = seeded(seed, setup);
-  const upTo = (most: number): number => {
-    random = advance(random);
-    return between(random, 0, most);
-  };
+  const upTo = randomNumbers(setup, seed);
   let wallMs = 0;
   let writes = 0;
   for (let presses = 2 + upTo(8); presses > 0; presses--) {
@@ -53,4 +48,19 @@ export async function afterRandomPresses(
 export function playOf(state: PlayerState): Play<ProtocolTypes> {
   const shown = { ...atViewPosition(state), partlyTold: null };
   return { trace: currentTrace(shown), scenes: toArray(toldRun(shown).telling.scenes), keys: quickRun(shown).keys };
+}
+
+export function seededCluster(setup: string, seed: number, clock?: Clock): PlayerStore {
+  // A client that joins a running cluster has another story than one that was there from the start.
+  const joins = setup.includes('C1: {start: later') ? 'start C1' : '';
+  return clusterOf(`${setup}; seed: ${seed}`, joins, clock);
+}
+
+/** Each call returns a whole number from 0 to `most`. */
+export function randomNumbers(setup: string, seed: number): (most: number) => number {
+  let random = seeded(seed, setup);
+  return (most) => {
+    random = advance(random);
+    return between(random, 0, most);
+  };
 }
