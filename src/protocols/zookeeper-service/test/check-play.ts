@@ -1,5 +1,8 @@
 import { rewind, worldAt } from '../../../engine/kernel/run';
+import { toArray } from '../../../engine/kernel/vector';
 import type { PlayChecker } from '../../shared/test/play';
+import { logOf } from '../../zookeeper/explain/ensemble';
+import { parseZxid } from '../../zookeeper/model/zxid';
 import { checkPlay as checkServers } from '../../zookeeper/test/check-play';
 import { ensembleWorld } from '../explain/story/ensemble-past';
 import { service } from '../model/protocol';
@@ -11,7 +14,7 @@ import { falseIn } from './properties/truths';
 /** Checks a play of ZooKeeper, with or without clients. */
 export const checkPlay: PlayChecker<Service> = (play) =>
   play.trace.protocol.id === service.id
-    ? [...checkServers(play, ensembleWorld, ownKeys), ...checkClients(play)]
+    ? [...checkServers(play, ensembleWorld, ownKeys), ...checkClients(play), ...checkSessionWrites(play)]
     : checkServers(play);
 
 /** These speak of a client that has no card. */
@@ -33,4 +36,15 @@ const checkClients: PlayChecker<Service> = ({ trace, scenes }) =>
       ...(rests ? falseIn(claim, { ...moment, past: trace }) : []),
       ...[claim.says, claim.because].filter((each) => hasCard && unseenClient.test(each?.id)),
     ].map(({ id }) => `step ${step}: false: ${id}`);
+  });
+
+/** The user takes a write for their own, unless the story says that it belongs to a session. */
+const checkSessionWrites: PlayChecker<Service> = ({ trace, scenes }) =>
+  scenes.flatMap(({ step, claim: { kind, says, because } }) => {
+    if (!/^(proposed|pending|unheard|committed|lost|survives)$/.test(kind)) return [];
+    const first = parseZxid(says.values.zxid);
+    const isSession = ensembleWorld(worldAt(trace, step))
+      .processes.flatMap((server) => toArray(logOf(server)))
+      .some(({ zxid, body }) => zxid >= first && zxid < first + (says.values.count ?? 1) && /Session$/.test(body.type));
+    return isSession === because.id.endsWith('sessionWrite') ? [] : [`step ${step}: whose write: ${says.id}`];
   });

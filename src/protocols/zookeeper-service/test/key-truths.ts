@@ -20,6 +20,8 @@ const checks: Record<string, KeyTruth<Service>> = {
   'claim.connected.again': isOn,
   'claim.act.request': ({ head: { world } }, { name }, { step }) =>
     toArray(world.requests).some((each) => each.step === step && nameIn(world, each.target) === name),
+  'line.sessionWrite': (past, ...more) =>
+    servers.keyTruths['zookeeper.story.line.awaitsAcks'](ensemblePast(past), ...more),
   'line.joining': ({ head }, { name }) => isRunning(named(head.world, name)),
   'line.keepsSession'({ head, milestones }, { name }) {
     const { state, session } = clientOf(named(head.world, name));
@@ -41,7 +43,7 @@ export const keyTruths = Object.fromEntries([
 const covered = ['leaderLost', 'disconnected', 'connected.new', 'connected.again'];
 const reasons =
   `serverDies quorumLost serving rejoins clientStarts clientJoins connected.all calls created direct directRefused unknown
-  dies clientDies silent sessionClosed recipe shows.waits holds released`.split(/\s+/);
+  dies clientDies silent sessionClosed recipe shows.waits holds released sessionWrite`.split(/\s+/);
 
 /** The texts that playing may leave out. */
 export const routineIds = [

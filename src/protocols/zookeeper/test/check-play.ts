@@ -1,7 +1,7 @@
 import { worldAfter, worldAt } from '../../../engine/kernel/run';
 import type { Claim } from '../../../engine/kernel/story';
 import { slice, toArray } from '../../../engine/kernel/vector';
-import { nameIn } from '../../../engine/kernel/world';
+import { isRunning, nameIn, processOf } from '../../../engine/kernel/world';
 import { restingScene } from '../../../engine/story/key-scenes';
 import { falseKeySentences, hiddenSurprises } from '../../shared/test/key-sentences';
 import type { Play } from '../../shared/test/play';
@@ -13,7 +13,7 @@ import { checkCauses } from './check-causes';
 import * as ownKeys from './story/key-truths';
 import { safeTruths } from './story/safe-truths';
 import { committedIn, deniedCommits, falseAt, tooLong } from './story/told-run';
-import type { ZooKeeperWorld } from './story/truths';
+import { isOpen, phase, type ZooKeeperWorld } from './story/truths';
 
 type ZooKeeperPlay = Play<ZooKeeper>;
 
@@ -61,6 +61,7 @@ export function checkPlay(
     ...atRest,
     ...untoldRequests(play),
     ...unexplainedWinners(play),
+    ...unexplainedOvertaking(play),
     ...repeatedNews(play),
     ...falseKeySentences(play, keyTruths),
     ...hiddenSurprises(play, routineIds),
@@ -107,6 +108,9 @@ const tellsLostRequest =
 function untoldRequests({ trace, scenes }: ZooKeeperPlay): readonly string[] {
   return toArray(trace.head.world.requests).flatMap(({ id, target, outcome }) => {
     if (outcome?.type !== 'lost') return [];
+    // A client that dies no longer waits for its own answer.
+    const asked = processOf(worldAt(trace, outcome.step), target);
+    if (asked.kind === 'client' && !isRunning(asked)) return [];
     // The same words twice in a row are one scene. Of two acts at once, it belongs to the second.
     const scene = scenes.find(({ step, at }) => step >= outcome.step && at - outcome.at === step - outcome.step);
     const before = scenes.findLast(({ step }) => step <= outcome.step);
@@ -128,3 +132,15 @@ const unexplainedWinners = ({ scenes }: ZooKeeperPlay): readonly string[] =>
     const isSurprise = claim.kind === 'elected' && before?.kind === 'best' && before.actor !== claim.actor;
     return isSurprise && !claim.because.id.endsWith('lateVote') ? [`step ${step}: untold: why the best vote lost`] : [];
   });
+
+/** If two favourites in a row beat the same third server, the story does not say why the first one has lost. */
+function unexplainedOvertaking({ trace, scenes }: ZooKeeperPlay): readonly string[] {
+  const told = scenes.filter(({ claim }) => claim.contest !== null || claim.kind === 'elected');
+  return told.flatMap(({ step, claim: { contest } }, i) => {
+    const before = told[i - 1]?.claim.contest;
+    if (!contest || !before || before.winner === contest.winner || before.loser !== contest.loser) return [];
+    const world = worldAt(trace, step);
+    const isRival = phase(world, before.winner).startsWith('looking') && isOpen(world, before.winner, contest.winner);
+    return isRival ? [`step ${step}: untold: why ${contest.winner} overtakes ${before.winner}`] : [];
+  });
+}

@@ -1,4 +1,4 @@
-import { type RequestId, requestId } from '../../../../engine/kernel/ids';
+import { type ProcessId, type RequestId, requestId } from '../../../../engine/kernel/ids';
 import type { Facts } from '../../../../engine/kernel/protocol';
 import { actorOf } from '../../../../engine/kernel/run';
 import { at } from '../../../../engine/kernel/vector';
@@ -16,7 +16,7 @@ import { isStandalone } from '../../model/tree/members';
 import { type Asked, askedBy, verbOf } from '../call-text';
 import { staleReads } from '../history/consistency';
 import { operationsIn } from '../history/operations';
-import { canCommit, clipped, isServed, type Milestone, shortPath, withoutZeros } from '../overview';
+import { areLinked, canCommit, clipped, isServed, type Milestone, shortPath, withoutZeros } from '../overview';
 import { inVainClaim, linesUpWithOthers, startedTogether } from './crowds';
 import { clientIn, type Event, lastBefore, reaches, told } from './event';
 import { fenceClaim } from './fencing';
@@ -30,7 +30,9 @@ const shortValue = (value: unknown): string => clipped(withoutZeros(String(value
 /** The server of the acting client. */
 function serverIn(event: Event) {
   const id = clientIn(event)?.server ?? event.actor;
-  return { server: nameIn(event.world, id), role: serverOf(processOf(event.world, id))?.role?.type };
+  const role = serverOf(processOf(event.world, id))?.role;
+  const leader = role?.type === 'learner' ? nameIn(event.world, role.leader) : null;
+  return { server: nameIn(event.world, id), role: role?.type, leader };
 }
 
 /** What the user has typed. */
@@ -56,8 +58,8 @@ export function requestClaim(event: Event, words: readonly string[]): Claim | nu
   const values = { ...withData(asked), verb: clipped(verb, 13), server: serverIn(event).server };
   const fence = fenceClaim(event, requestId(event.world.requests.length - 1));
   const way = wayOf(event, asked);
-  const isUnusual = ['offline', 'unanswered', 'readOnly', 'noMajority'].includes(way);
-  return fence ?? told(event, 'calls', { ...values, way }, { chapter, isUnusual });
+  const isUnusual = blockedWays.includes(way);
+  return fence ?? told(event, 'calls', { ...values, way, leader: serverIn(event).leader }, { chapter, isUnusual });
 }
 
 /** Most answers to a four-letter word are many lines. A sentence has room only for a short word. */
@@ -95,6 +97,16 @@ function callsAtOnce({ past, step, actor }: Event): readonly Words[] {
   }
 }
 
+const blockedWays: readonly string[] = [
+  'offline',
+  'unanswered',
+  'readOnly',
+  'noMajority',
+  'leaderGone',
+  'leaderAway',
+  'leaderAlone',
+];
+
 /** What happens to a call next. */
 function wayOf(event: Event, { type, effect, watch }: Asked): string {
   const client = clientIn(event);
@@ -110,7 +122,16 @@ function wayOf(event: Event, { type, effect, watch }: Asked): string {
   if (effect === 'reads') return watch ? 'watch' : 'read';
   if (effect !== 'writes' || role === undefined) return 'other';
   if (isStandalone(event.world.setup.config)) return 'alone';
-  return role !== 'leader' ? 'forwarded' : canCommit(event.world, server) ? 'leader' : 'noMajority';
+  if (server.role?.type === 'learner') return wayToLeader(event, server.self, server.role.leader);
+  return canCommit(event.world, server) ? 'leader' : 'noMajority';
+}
+
+/** A follower forwards writes until it notices a fault. */
+function wayToLeader({ world }: Event, follower: ProcessId, id: ProcessId): string {
+  const leader = serverOf(processOf(world, id));
+  if (leader?.role?.type !== 'leader' || !leader.role.serves) return 'leaderGone';
+  if (!areLinked(world, follower, id)) return 'leaderAway';
+  return canCommit(world, leader) ? 'forwarded' : 'leaderAlone';
 }
 
 /** An answer without a call of a client: a server has got the request itself, or a client has refused the command. */

@@ -35,6 +35,7 @@ import { milestoneClaim } from './milestone-claims';
 import { say } from './say';
 import { decisionClaim, isToldRule, leavingClaim, serverDeath } from './server-claims';
 import { hasExpired } from './session-claims';
+import { withSessionWrites } from './session-writes';
 import { waitingEventClaim } from './watch-claims';
 
 /** What is broken, and the latest event. */
@@ -147,7 +148,7 @@ function newsOf(whole: Past<Service>, step: Step<Service>): Claim | null {
   found ??= occurrence.type === 'act' ? actClaim(past, occurrence.act, event) : null;
   found = withBorrowedNews(past, step, found);
   if (event !== null && !isBeforeClients(past)) found = withDirectRequests(event, found);
-  return found && { ...found, step: index };
+  return found && { ...withSessionWrites(past.head.world, found), step: index };
 }
 
 const messages = ['CALL', 'REPLY', 'EVENT', 'REQUEST'];

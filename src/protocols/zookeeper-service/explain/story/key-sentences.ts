@@ -1,6 +1,6 @@
 import type { KeySentence, KeySentences } from '../../../../engine/kernel/key-sentences';
 import type { Setup } from '../../../../engine/kernel/world';
-import { keySentences as ensemble } from '../../../zookeeper/explain/story/key-sentences';
+import { awaitsAcks, keySentences as ensemble } from '../../../zookeeper/explain/story/key-sentences';
 import type { Service } from '../../model/state';
 import type { ClaimKind } from './kinds';
 import { hasOnlyLateClients } from './late-clients';
@@ -10,11 +10,23 @@ import { say } from './say';
 export const keySentences = (setup: Setup<Service>): KeySentences<ClaimKind | 'restored'> => ({
   ...ensemble(setup),
   ...withClients,
+  proposed: broadcast,
+  pending: broadcast,
+  unheard: broadcast,
   ...(setup.config.voters.length > 1 && !hasOnlyLateClients({ setup }) && { 'act.start': joining }),
 });
 
 /** A story that began with clients has no claim about a server between its start and its service. */
 const joining: KeySentence<ClaimKind> = { says: ({ says }) => say('line.joining', says.values) };
+
+/** Only the reason for the write of a session names a client. */
+const broadcast: KeySentence<ClaimKind | 'restored'> = {
+  ...awaitsAcks,
+  says: (claim) =>
+    claim.because?.values.client === undefined
+      ? (awaitsAcks.says?.(claim) ?? null)
+      : say('line.sessionWrite', { ...claim.says.values, ...claim.because.values }),
+};
 
 /** The reasons of other answers, such as `reads` and `failed`, are a part of the result. */
 const withClients: KeySentences<ClaimKind> = {

@@ -16,6 +16,7 @@ import { ensemblePast } from './ensemble-past';
 import { clientIn, type Event, told } from './event';
 import type { Claim, ClaimKind } from './kinds';
 import { say } from './say';
+import { withSessionWrites } from './session-writes';
 
 // A cluster that began without clients keeps the story that it had. Once a client has joined, that story still tells how the
 // servers elect and follow a leader.
@@ -76,7 +77,9 @@ function isAfterDirectWrite({ head: { world }, interventions }: Past<Service>): 
 
 /** What the servers are doing now, such as voting. */
 export const borrowedSituation = (past: Past<Service>): readonly Claim[] =>
-  borrowed(past).filter(({ step }) => step === undefined);
+  borrowed(past)
+    .filter(({ step }) => step === undefined)
+    .map((each) => withSessionWrites(past.head.world, each));
 
 /** Whether a step without a milestone can still be news of the election. */
 export const mayBorrow = (past: Past<Service>, { effects }: Step<Service>): boolean =>

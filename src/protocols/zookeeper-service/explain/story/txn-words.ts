@@ -1,5 +1,6 @@
 import type { Sentence } from '../../../../engine/kernel/describe';
 import { nameIn, type World } from '../../../../engine/kernel/world';
+import { isSessionWrite } from '../../../zookeeper/explain/story/fate';
 import { commandOf } from '../../../zookeeper/explain/story/logs';
 import type { Transaction } from '../../../zookeeper/model/messages';
 import { askerOf, type Service } from '../../model/state';
@@ -23,13 +24,12 @@ export function txnInShort(world: World<Service>, txn: Transaction): Sentence {
 export function txnInLog(world: World<Service>, txn: Transaction): Sentence {
   const { body } = txn;
   const name = whoAsked(world, txn);
-  const isSession = body.type === 'createSession' || body.type === 'closeSession';
-  if (name === null || isSession || askerOf(txn)?.call === 'reconfig') return txnInShort(world, txn);
+  if (name === null || isSessionWrite(txn) || askerOf(txn)?.call === 'reconfig') return txnInShort(world, txn);
   return say('stage.txn.by', { name, command: withoutZeros(commandOf(body)) });
 }
 
 /** Null for a transaction that was on the disks before the run. */
-function whoAsked(world: World<Service>, txn: Transaction): string | null {
+export function whoAsked(world: World<Service>, txn: Transaction): string | null {
   if (txn.body.type === 'closeSession') return ownerOf(world, txn.body.session);
   const id = askerOf(txn)?.client ?? txn.origin?.server;
   return id === undefined ? null : nameIn(world, id);

@@ -5,6 +5,8 @@ import type { Claim } from '../../../../engine/kernel/story';
 import { toArray } from '../../../../engine/kernel/vector';
 import { nameIn, type World } from '../../../../engine/kernel/world';
 import { tell } from '../../../../engine/story/telling';
+import { isQuorum } from '../../../zookeeper/model/quorum-verifier';
+import { answering, countedBy, isOpen, serves } from '../../../zookeeper/test/story/truths';
 import { story } from '../../explain/story/story';
 import { servingOf } from '../../model/server/turn';
 import { clientOf, clientsIn, serverOf } from '../../model/servers-only';
@@ -27,10 +29,25 @@ const clientNamed = ({ past }: Moment, name: unknown) => clientOf(named(past.hea
 const hasReached = ({ past }: Moment, name: string, session: unknown): boolean =>
   toArray(past.milestones).some(({ milestone, facts }) => milestone === name && facts.session === session);
 
+/** What becomes of a write that a follower forwards now. */
+function wayFrom(world: World<Service>, server: unknown): string {
+  const leader = nameIn(world, serverOf(named(world, server)).role.leader);
+  if (!serves(world, leader)) return 'leaderGone';
+  if (named(world, leader).status !== 'up' || !isOpen(world, server, leader) || !isOpen(world, leader, server))
+    return 'leaderAway';
+  const { config } = serverOf(named(world, leader));
+  return isQuorum(config, answering(countedBy(world, leader), leader)) ? 'forwarded' : 'leaderAlone';
+}
+
 /** For some sentences, what must be so when the page says them. */
 const truths: Readonly<Record<string, (values: Facts, moment: Moment) => boolean>> = {
   'because.calls'({ way, server }, { past: { head } }) {
     const mode = named(head.world, server)?.status === 'up' ? modeOf(head.world, server) : 'none';
+    if (
+      ['forwarded', 'leaderGone', 'leaderAway', 'leaderAlone'].includes(String(way)) &&
+      way !== wayFrom(head.world, server)
+    )
+      return false;
     if (['forwarded', 'leader', 'alone'].includes(String(way))) return mode !== 'none' && mode !== 'readOnly';
     return !['read', 'watch', 'lasting'].includes(String(way)) || mode !== 'none';
   },

@@ -17,7 +17,7 @@ import { writeRequest } from '../request-text';
 import { allowsTwoQuorums, configIn, configOf, listOf } from '../voter-lists';
 import { seeking } from './chapter';
 import { votersUp } from './election-claims';
-import { whyItSurvives } from './fate';
+import { isSessionWrite, whyItSurvives } from './fate';
 import type { Claim } from './kinds';
 import { lostRequests } from './lost-requests';
 import { whyMajority } from './majority';
@@ -61,6 +61,8 @@ function meaningOf(world: World<ZooKeeper>, act: Act<ZooKeeper>): Partial<Claim>
   switch (act.type) {
     case 'crash':
       return because(afterLoss(world, act.process));
+    case 'die':
+      return lostRequests(world, act.process).length > 0 ? because(afterLoss(world, act.process)) : {};
     case 'partition':
     case 'cut':
       return because(afterCut(world));
@@ -118,7 +120,10 @@ function listed(world: World<ZooKeeper>, id: ProcessId): Partial<Claim> {
 function afterLoss(world: World<ZooKeeper>, id: ProcessId): Sentence | null {
   const config = configIn(world);
   const lost = lostRequests(world, id).at(-1);
-  const safe = whyItSurvives(world, 'willSurvive', ({ origin }) => lost === undefined || origin?.request === lost);
+  // The user would take the write of a session for their own.
+  const safe = whyItSurvives(world, 'willSurvive', (write) =>
+    lost === undefined ? !isSessionWrite(write) : write.origin?.request === lost,
+  );
   if (safe !== null) return safe;
   if (lost !== undefined) return surprise('lostClient', { name: nameIn(world, id) });
   const up = votersUp(world);

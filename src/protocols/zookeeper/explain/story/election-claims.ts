@@ -15,11 +15,23 @@ import { isQuorum, quorumSize, weightOf } from '../../model/quorum-verifier';
 import type { ZooKeeper } from '../../model/state';
 import { shortZxid } from '../../model/zxid';
 import { contextOf, deadLeaderOf, isLeaving, leaderKnownTo, logOf, placeOf, type Server, voteOf } from '../ensemble';
-import { configIn } from '../voter-lists';
+import { configIn, configOf } from '../voter-lists';
 import { reportsWholeLog, restingOn, wholeLog } from './basis';
 import type { Claim } from './kinds';
 import { whyMajority, withoutObservers } from './majority';
-import { beats, countsLog, isCut, isFirst, type Lead, majoritySide, type Overview, overviewOf } from './overview';
+import { overtakenBy } from './overtaken';
+import {
+  beats,
+  countsLog,
+  isChosenBy,
+  isCut,
+  isFirst,
+  type Lead,
+  majoritySide,
+  type Overview,
+  overviewOf,
+  reachesQuorum,
+} from './overview';
 import { whyBetterVoteLost, whyNewerLogLoses } from './rivals';
 import { claimOf, say, surprise } from './say';
 import { syncClaim } from './sync-claims';
@@ -75,16 +87,6 @@ function awaitedClaim(world: World<ZooKeeper>, { config, candidate }: Overview):
   return claimOf('awaitsDisk', awaited, values, { chapter: say('chapter.whoLeads'), about: about(awaited) });
 }
 
-/**
- * Whether a server has chosen its leader in the present election of that leader. One that has stepped down is in a later round.
- * One that has restarted counts its rounds anew, but its old followers are past discovery.
- */
-export function isChosenBy(world: World<ZooKeeper>, id: ProcessId, leader: ProcessId): boolean {
-  const [own = 0, theirs = 0] = [id, leader].map((each) => contextOf(processOf(world, each))?.election.round);
-  const server = processOf(world, id);
-  return placeOf(server)?.phase === 'discovery' && leaderKnownTo(server) === leader && own >= theirs;
-}
-
 /** The servers have elected one that stopped before it could lead, and try to connect to it. */
 function unawareClaim(world: World<ZooKeeper>, { config, candidate }: Overview, isNewsOld?: IsNewsOld): Claim | null {
   const followers = config.voters.map((id) => processOf(world, id)).filter((server) => leaderKnownTo(server) !== null);
@@ -117,27 +119,33 @@ export function misledClaim(world: World<ZooKeeper>): Claim | null {
 
 function establishing(past: Past<ZooKeeper>, lead: Lead, isNewsOld?: IsNewsOld): Claim | null {
   const { world } = past.head;
-  const unanswered = whyUnanswered(world, lead.id);
-  const synced = unanswered === null ? syncClaim(past, lead) : null;
+  const obstacle = whyUnanswered(world, lead.id) ?? whyOutOfReach(world, lead.id);
+  const synced = obstacle === null ? syncClaim(past, lead) : null;
   if (synced !== null) return synced;
   // The first promises are no news, so this claim goes on as it was. Later ones stay the headline until something follows.
   const isPromised = placeOf(processOf(world, lead.id))?.phase === 'synchronization' && !isFirst(lead);
-  if (isPromised && unanswered === null && isNewsOld?.() === false) return null;
+  if (isPromised && obstacle === null && isNewsOld?.() === false) return null;
   const values = { name: nameIn(past, lead.id), needs: isPromised ? 'log' : servesAtOnce(past) ? 'promise' : 'both' };
   const joiner = isPromised ? votersUp(world).findLast((id) => isChosenBy(world, id, lead.id)) : undefined;
-  if (joiner !== undefined && unanswered === null && !isCut(world, joiner, lead.id)) {
+  if (joiner !== undefined && obstacle === null && !isCut(world, joiner, lead.id)) {
     const more = { because: say('because.elected', values), about: about(joiner, lead.id) };
     return claimOf('joins', joiner, { name: nameIn(past, joiner), leader: values.name }, more);
   }
   const late = isPromised ? null : whyBetterVoteLost(world, lead);
   return claimOf('elected', lead.id, values, {
-    because: unanswered ?? late ?? restingOn(['epoch-promise'], past.setup, say('because.elected', values)),
+    because: obstacle ?? late ?? restingOn(['epoch-promise'], past.setup, say('because.elected', values)),
     chapter: isFirst(lead) || isPromised ? null : say('chapter.newEpoch'),
     about: about(lead.id),
     next: ifDies(world, lead.id),
     terms: past.setup.config.groups === null ? [] : [wordTerm(say('term.groups'))],
   });
 }
+
+/** Says that an elected server reaches no quorum. It predicts nothing, because ACKs that were already sent still count. */
+const whyOutOfReach = (world: World<ZooKeeper>, id: ProcessId): Sentence | null =>
+  reachesQuorum(world, id, votersUp(world, configOf(world, id)))
+    ? null
+    : surprise('outOfReach', { name: nameIn(world, id) });
 
 /** Without this rule, a leader does not wait until a majority has its log. */
 const servesAtOnce = ({ setup }: Past<ZooKeeper>): boolean => setup.rulesOff.includes('new-leader-quorum');
@@ -186,19 +194,20 @@ function voting(past: Past<ZooKeeper>, { config, candidate, electors }: Overview
   if (candidate === null) return otherwise();
   const supporters = electors.filter((id) => voteOf(processOf(world, id))?.leader === candidate);
   const values = { name: nameIn(world, candidate) };
+  const favourite = (): Claim | null => best(world, electors, candidate, () => overtakenBy(past, candidate));
   // Once a server has counted the votes, the news says so. But a count is no news if another server still waits after an earlier one.
   if (isQuorum(config, supporters) && supporters.some((id) => hasCounted(world, id)))
     return (
       unanswered(world, candidate) ??
       outdated(world, supporters, candidate) ??
-      (supporters.length > 1 && isNewsOld?.(candidate) ? best(world, electors, candidate) : otherwise())
+      (supporters.length > 1 && isNewsOld?.(candidate) ? favourite() : otherwise())
     );
   if (!isBrandNew(world) && isQuorum(config, supporters))
     return claimOf('enough', candidate, values, {
       because: whyUnanswered(world, candidate) ?? whyUncounted(world, supporters) ?? say('because.notCounted'),
       ...{ chapter, about: about(...supporters) },
     });
-  if (supporters.length > 1) return outdated(world, supporters, candidate) ?? best(world, electors, candidate);
+  if (supporters.length > 1) return outdated(world, supporters, candidate) ?? favourite();
   // Until the first act, the opening already says so.
   return isBrandNew(world) && past.interventions.length === 0 ? null : exchange;
 }
@@ -259,7 +268,12 @@ export function hasCounted(world: World<ZooKeeper>, id: ProcessId): boolean {
 const longWait = 800;
 
 /** Says whose vote is the best, and why another one loses. Or why others do not know it: each wait is longer (`notTimeout` in ZooKeeper). */
-export function best(world: World<ZooKeeper>, voters: readonly ProcessId[], candidate: ProcessId): Claim | null {
+export function best(
+  world: World<ZooKeeper>,
+  voters: readonly ProcessId[],
+  candidate: ProcessId,
+  overtaken?: Overtaken,
+): Claim | null {
   const votes = voters.flatMap((id) => {
     const election = contextOf(processOf(world, id))?.election;
     return election === undefined ? [] : [election.proposal, election.initial];
@@ -275,7 +289,7 @@ export function best(world: World<ZooKeeper>, voters: readonly ProcessId[], cand
     return election?.proposal.leader !== candidate || election.wait > longWait;
   });
   const values = { name: nameIn(world, candidate) };
-  const contest = contestIn(world, votes, winner);
+  const contest = contestIn(world, votes, winner, overtaken);
   return claimOf('best', candidate, values, {
     because:
       whyUnanswered(world, candidate) ??
@@ -288,7 +302,7 @@ export function best(world: World<ZooKeeper>, voters: readonly ProcessId[], cand
     about: about(candidate),
     next: ifDies(world, candidate),
     contest,
-    cause: voteCause(world, voters, { winner, loser: rivalOf(world, votes, winner), contest }),
+    cause: voteCause(world, voters, { winner, loser: rivalOf(world, votes, winner, overtaken), contest }),
     terms: [say('term.epoch'), say('term.zxid')],
   });
 }
@@ -320,10 +334,16 @@ const never = (world: World<ZooKeeper>, id: ProcessId): Sentence => surprise('no
 const losers = ({ setup: { config } }: World<ZooKeeper>, votes: readonly Vote[], winner: Vote): readonly Vote[] =>
   votes.filter(({ leader }) => leader !== winner.leader && leader >= 0 && weightOf(config, leader) > 0);
 
-/** The vote to compare the winner with: the best one with a larger id, or else the second best. */
-function rivalOf(world: World<ZooKeeper>, votes: readonly Vote[], winner: Vote): Vote | null {
+/** Finds the favourite that the winner has displaced. That replays steps, so it runs only on demand. */
+type Overtaken = () => ProcessId | null;
+
+/** The vote to compare the winner with: the second best. If larger ids lose, the best of them, unless they had lost to another before. */
+function rivalOf(world: World<ZooKeeper>, votes: readonly Vote[], winner: Vote, overtaken?: Overtaken): Vote | null {
   const others = losers(world, votes, winner);
   const larger = others.filter(({ leader }) => leader > winner.leader);
+  const former = larger.length > 0 ? overtaken?.() : null;
+  const displaced = others.find((vote) => vote.leader === former && larger.every((each) => beats(world, vote, each)));
+  if (displaced !== undefined) return displaced;
   return (larger.length > 0 ? larger : others).reduce<Vote | null>(
     (chosen, vote) => (chosen !== null && !beats(world, vote, chosen) ? chosen : vote),
     null,
@@ -331,8 +351,13 @@ function rivalOf(world: World<ZooKeeper>, votes: readonly Vote[], winner: Vote):
 }
 
 /** Why a vote beats the others. Null if there is no other. */
-export function contestIn(world: World<ZooKeeper>, votes: readonly Vote[], winner: Vote): Contest | null {
-  const loser = rivalOf(world, votes, winner);
+export function contestIn(
+  world: World<ZooKeeper>,
+  votes: readonly Vote[],
+  winner: Vote,
+  overtaken?: Overtaken,
+): Contest | null {
+  const loser = rivalOf(world, votes, winner, overtaken);
   if (loser === null || !countsLog(world)) return null;
   return {
     winner: nameIn(world, winner.leader),

@@ -15,6 +15,9 @@ import { hasWrite, type Lead, overviewOf } from './overview';
 import { surprise } from './say';
 import { commitsBefore } from './was-committed';
 
+export const isSessionWrite = ({ body }: Transaction): boolean =>
+  body.type === 'createSession' || body.type === 'closeSession';
+
 /** Why the death of a leader cannot undo a write, although no leader has committed it. Null if it can, or if a safety rule is off. */
 export function whyItSurvives(
   world: World<ZooKeeper>,

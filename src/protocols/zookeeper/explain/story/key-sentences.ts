@@ -93,7 +93,7 @@ const drops: KeySentence<Kind> = {
 const snapshot: KeySentence<Kind> = { says: line('snapshot') };
 
 const recovery: KeySentences<Kind> = {
-  elected: { says: line('won'), saysUnusual: naming({ lateVote: line('lateVote') }) },
+  elected: { says: line('won'), saysUnusual: naming({ lateVote: line('lateVote'), outOfReach: line('outOfReach') }) },
   promised: { covers: ['sync.equal', 'joins'], saysUnusual: naming({ oldLeader: line('oldLeaderIgnored') }) },
   joins: {},
   fetched: {},
@@ -115,7 +115,7 @@ const recovery: KeySentences<Kind> = {
 
 const broadcast = ['proposed', 'pending', 'unheard'] as const;
 
-const awaitsAcks: KeySentence<Kind> = {
+export const awaitsAcks: KeySentence<Kind> = {
   says: line('awaitsAcks'),
   covers: broadcast,
   isRelated: (own, later) => own.says.values.zxid === later.says.values.zxid,

@@ -24,6 +24,7 @@ export function lostRequestsClaim<P extends ProtocolTypes>(step: Step<P>, world:
   const count = lostRequests(world, actor).length;
   if (count === 0) return null;
   const stepsDown = step.effects.some((effect) => effect.type === 'because' && effect.rule === 'quorum-lost');
-  const how = !isRunning(processOf(world, actor)) ? 'dies' : stepsDown ? 'stepsDown' : 'other';
+  const death = step.occurrence.type === 'act' && step.occurrence.act.type === 'die' ? 'losesPower' : 'dies';
+  const how = !isRunning(processOf(world, actor)) ? death : stepsDown ? 'stepsDown' : 'other';
   return claimOf('dropsRequest', actor, { name: nameIn(world, actor), how, count }, { about: about(actor) });
 }

@@ -21,6 +21,7 @@ import { faults } from './faults';
 import { hasKeptWrite } from './kept-write';
 import type { Claim } from './kinds';
 import { lostRequestsClaim } from './lost-requests';
+import { overtakenBy } from './overtaken';
 import { isFirst, overviewOf } from './overview';
 import { answerClaim } from './request-claims';
 import { claimOf, say, surprise } from './say';
@@ -189,7 +190,7 @@ function whyLeft(event: Event, reason: string): Sentence {
 const hasClient = ({ step }: Pick<Event, 'step'>): boolean => step.effects.some(({ type }) => type === 'abandon');
 
 /** Only the first server that counts enough votes is news. It decides nothing if an observer has counted them, or if too few servers are left. */
-function counted({ world, actor }: Event): Claim | null {
+function counted({ past, step, world, actor }: Event): Claim | null {
   const leader = voteOf(processOf(world, actor))?.leader;
   const { candidate, config, electors } = overviewOf(world);
   const isKnown = electors.some(
@@ -215,7 +216,10 @@ function counted({ world, actor }: Event): Claim | null {
     candidate: leader,
   });
   // If two votes are enough, the first server that changes its vote counts them. So no earlier claim has said why this one wins.
-  const compared = quorumSize(config) === 2 && leader !== actor ? best(world, electors, leader) : null;
+  const compared =
+    quorumSize(config) === 2 && leader !== actor
+      ? best(world, electors, leader, () => overtakenBy(past, leader, step.index))
+      : null;
   return compared === null
     ? told
     : { ...compared, kind: 'counted', actor, says: told.says, about: told.about, candidate: leader };

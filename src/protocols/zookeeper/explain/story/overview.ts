@@ -181,8 +181,18 @@ function isElecting(world: World<ZooKeeper>, leads: readonly Lead[], id: Process
   if (server?.status !== 'up' || place === null) return false;
   if (place.state === 'LOOKING') return true;
   const leader = leaderKnownTo(server);
-  const isEarly = place.phase === 'discovery' && leader !== id && !leads.some((lead) => lead.id === leader);
-  return isEarly && leader !== null && processOf(world, leader)?.status === 'up';
+  if (leader === null || leads.some((lead) => lead.id === leader)) return false;
+  return isChosenBy(world, id, leader) && processOf(world, leader)?.status === 'up';
+}
+
+/**
+ * Whether a server has chosen its leader in the present election of that leader. One that has stepped down is in a later round.
+ * One that has restarted counts its rounds anew, but its old followers are past discovery.
+ */
+export function isChosenBy(world: World<ZooKeeper>, id: ProcessId, leader: ProcessId): boolean {
+  const [own = 0, theirs = 0] = [id, leader].map((each) => contextOf(processOf(world, each))?.election.round);
+  const server = processOf(world, id);
+  return placeOf(server)?.phase === 'discovery' && leaderKnownTo(server) === leader && own >= theirs;
 }
 
 /** Whether the log counts in votes. The user can turn that rule off, and the paper does not have it. */

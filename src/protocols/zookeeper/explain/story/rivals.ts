@@ -1,15 +1,17 @@
 import { isShipped } from '../../../../engine/kernel/code';
 import type { Sentence } from '../../../../engine/kernel/describe';
 import type { ProcessId } from '../../../../engine/kernel/ids';
+import { last } from '../../../../engine/kernel/vector';
 import { nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import type { ZooKeeper } from '../../model/state';
+import { noZxid, type Zxid } from '../../model/zxid';
 import { contextOf, leaderKnownTo, placeOf, type Server } from '../ensemble';
 import { configIn } from '../voter-lists';
 import { compareLogs } from './committed';
 import { beats, countsLog, isCut, type Lead } from './overview';
 import { surprise } from './say';
 
-/** Why a running server does not win, although its card shows a newer log than that of the candidate. Null if there is none. */
+/** Why a running server does not win, although its card shows a newer log or epoch than that of the candidate. Null if there is none. */
 export function whyNewerLogLoses(world: World<ZooKeeper>, candidate: ProcessId): Sentence | null {
   const winner = processOf(world, candidate);
   if (winner === undefined || !countsLog(world)) return null;
@@ -18,9 +20,13 @@ export function whyNewerLogLoses(world: World<ZooKeeper>, candidate: ProcessId):
     (server) => compareLogs(server, winner) > 0 && (!isLooking(server) || isCut(world, server.id, candidate)),
   );
   if (rival === undefined) return null;
-  const kind = leaderKnownTo(rival) === rival.id ? 'leads' : isLooking(rival) ? 'unheard' : 'other';
-  return surprise('noCandidate', { rival: nameIn(world, rival.id), kind });
+  const office = placeOf(rival)?.phase === 'broadcast' ? 'leads' : 'elected';
+  const newer = lastWriteOf(rival) > lastWriteOf(winner) ? 'log' : 'epoch';
+  const kind = leaderKnownTo(rival) === rival.id ? office : isLooking(rival) ? 'unheard' : 'other';
+  return surprise('noCandidate', { rival: nameIn(world, rival.id), kind, newer });
 }
+
+const lastWriteOf = ({ disk }: Server): Zxid => last(disk.stable.history)?.zxid ?? noZxid;
 
 /** Names a server in reach whose vote would have beaten that of the elected one. Null if there is none. */
 export function whyBetterVoteLost(world: World<ZooKeeper>, { id, context }: Lead): Sentence | null {

@@ -19,7 +19,7 @@ import { reportsWholeLog, restingOn, wholeLog } from './basis';
 import { sharedLength } from './committed';
 import { hasKeptWrite } from './kept-write';
 import type { Claim } from './kinds';
-import { findWrite, hasWrite, isFirst, type Lead, overviewOf } from './overview';
+import { findWrite, hasWrite, isFirst, isOpen, type Lead, overviewOf } from './overview';
 import { claimOf, say, surprise } from './say';
 import { commitsBefore } from './was-committed';
 
@@ -88,12 +88,15 @@ const receivers = ({ head }: Past<ZooKeeper>, lead: Lead): readonly LearnerHandl
     .filter((learner) => isReceiving(head.world, learner))
     .sort((a, b) => a.connection - b.connection);
 
-/** From the command of the leader (DIFF, TRUNC or SNAP) until the learner serves. A leader can still have an old connection to it. */
+/**
+ * From the command of the leader (DIFF, TRUNC or SNAP) until the learner serves, unless that command waits at a cut.
+ * A leader can still have an old connection to the learner.
+ */
 function isReceiving(world: World<ZooKeeper>, { sid, syncMode, connection }: LearnerHandler): boolean {
   const server = processOf(world, sid);
   const role = contextOf(server)?.role;
-  const isOpen = role?.type === 'learner' && role.connection === connection && syncMode !== null;
-  return isOpen && placeOf(server)?.phase !== 'broadcast';
+  if (role?.type !== 'learner' || role.connection !== connection || syncMode === null) return false;
+  return (role.syncMode !== null || isOpen(world, role.leader, sid)) && placeOf(server)?.phase !== 'broadcast';
 }
 
 /** The ways to synchronize, the most remarkable first. */

@@ -12,8 +12,8 @@ import { epochOf, shortZxid, type Zxid, zxidOf } from '../../model/zxid';
 import { contextOf, isLeaving, voteOf } from '../ensemble';
 import { hasOwnLists, listText } from '../voter-lists';
 import { adoptedCandidate } from './ballot';
-import { hasCounted, isChosenBy } from './election-claims';
-import { isCut, type Lead, type Overview, overviewOf } from './overview';
+import { hasCounted } from './election-claims';
+import { isChosenBy, isCut, type Lead, type Overview, overviewOf } from './overview';
 import { say } from './say';
 
 /**

@@ -36,8 +36,8 @@ describe('the exact words of the ZooKeeper story', () => {
     const texts = ['claim.best', 'claim.sync.equal', 'because.sync.equal', 'claim.unknown', 'because.lostClient'];
     expect([...texts.map((id) => say(id, values)), { id: 'story.key.open', values }].map(chinese)).toEqual([
       '目前 S4 最有资格，别人会改投它。',
-      'Follower 的日志都和 S4 一样。',
-      '不用补日志，把 epoch 2 落盘就行。',
+      '已比对的服务器，日志都和 S4 一样。',
+      '不用补日志，收到 NEWLEADER 后把 epoch 2 落盘就行。',
       '客户端不知道这次写入成功没有。',
       '连接断了，向 S4 写入的客户端不知道成功没有。',
       '不确定是否已提交',

@@ -3,6 +3,7 @@ import { toArray } from '../../../../engine/kernel/vector';
 import { isRunning, nameIn } from '../../../../engine/kernel/world';
 import type { KeyTruth } from '../../../shared/test/key-sentences';
 import type { ZooKeeper } from '../../model/state';
+import { reachesMajority } from './reasons';
 import {
   answering,
   isOpen,
@@ -105,6 +106,10 @@ const checks: Record<string, Check> = {
   ),
   'line.enough': happened((world, { name }) => suffices(world, votesFor(world, name))),
   'line.won': isElected,
+  'line.outOfReach': all(
+    isElected,
+    lasts((world, values) => !reachesMajority(world, values)),
+  ),
   'line.lateVote': all(
     isElected,
     happened((world, { name, rival }) =>

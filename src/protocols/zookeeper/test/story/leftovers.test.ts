@@ -13,7 +13,7 @@ describe('the story of a ZooKeeper run with leftovers of an earlier attempt', ()
     const disks = 'disks: {S2: {log: [1.1]}, S3: {log: [1.1]}}';
     const said = toldIn(...three(disks), 'run until S1 receives SNAP', 'die S1', 'run 1s');
     expect(said.slice(said.indexOf('S1 has no write yet, and gets a snapshot.'))).not.toContain(
-      'All followers of S3 already have its log.',
+      'The followers that S3 has checked have its log.',
     );
   });
 

@@ -32,6 +32,12 @@ function connected(world: ZooKeeperWorld, name: unknown): readonly ProcessId[] {
     .map(({ id }) => id);
 }
 
+export const reachesMajority: Truth = (world, { name }) =>
+  suffices(
+    world,
+    connected(world, name).filter((id) => named(world, nameIn(world, id)).status === 'up'),
+  );
+
 /** Whether a server still gathers votes, although it has received a quorum for its own. */
 function holdsEnoughVotes(world: ZooKeeperWorld, server: ReturnType<typeof named>): boolean {
   if (!isRunning(server) || !Object.values(server.state.value).includes('gathering')) return false;
@@ -43,6 +49,11 @@ function holdsEnoughVotes(world: ZooKeeperWorld, server: ReturnType<typeof named
 
 /** What must be true as long as the page gives a reason. The values are those of the claim and its reason. */
 export const lastingReasons: Readonly<Record<string, Truth>> = {
+  // An elected server that reaches no majority waits in vain, so the page must say that first.
+  'zookeeper.story.because.outOfReach': (world, values) => !reachesMajority(world, values),
+  'zookeeper.story.because.elected': reachesMajority,
+  'zookeeper.story.because.lateVote': reachesMajority,
+  'zookeeper.story.because.sync.equal': reachesMajority,
   'zookeeper.story.because.cutOff': (world, { name, have }) => answering(world, name).length === have,
   'zookeeper.story.because.stuck': (world, { name, zxid, have, need }) =>
     answering(world, name).length === have &&
@@ -164,7 +175,8 @@ export const firstReasons: Readonly<Record<string, Truth>> = {
   },
   'zookeeper.story.because.oldLeader': (world, { name }) => serves(world, name),
   'zookeeper.story.because.noCandidate': (world, { rival, kind }) =>
-    (leadership(world, rival) !== null) === (kind === 'leads'),
+    serves(world, rival) === (kind === 'leads') &&
+    (leadership(world, rival) !== null) === (kind === 'leads' || kind === 'elected'),
   'zookeeper.story.because.lateAcks': (world, { name }) => !suffices(world, answering(world, name)),
   'zookeeper.story.term.majority': (world, { spare, away }) =>
     Number(away) <= Number(spare) && voters(world).filter((server) => !isRunning(server)).length <= Number(away),

@@ -13,6 +13,7 @@ import {
   suffices,
   type Truth,
   voters,
+  votesFor,
   type ZooKeeperWorld,
   zxids,
 } from './truths';
@@ -20,9 +21,10 @@ import {
 const namesUp = (world: ZooKeeperWorld) =>
   voters(world).flatMap((each) => (isRunning(each) ? nameIn(world, each.id) : []));
 
+const end = ({ history }) => last(history)?.zxid ?? noZxid;
+
 function hasNewerLog(world: ZooKeeperWorld, name, other): boolean {
   const [own, theirs] = [name, other].map((each) => named(world, each).disk.stable);
-  const end = ({ history }) => last(history)?.zxid ?? noZxid;
   return (own.currentEpoch - theirs.currentEpoch || end(own) - end(theirs)) > 0;
 }
 
@@ -36,7 +38,34 @@ const needsMajority: Truth = (world, { need }) => need === Math.floor(voters(wor
 const hasLostClient: Truth = (world, { name }) =>
   toArray(world.requests).some(({ target, outcome }) => nameIn(world, target) === name && outcome?.type === 'lost');
 
+/** A server that still tries to follow the winner of an earlier round does not vote for it. */
+const hasVoterInItsRound: Truth = (world, { name }) =>
+  votesFor(world, name).some((id) => {
+    const voter = nameIn(world, id);
+    const [own, theirs = 0] = [voter, name].map((each) => machine(world, each)?.context.election.round);
+    return voter !== name && (phase(world, voter).startsWith('looking') || own >= theirs);
+  });
+
+/** What a leader sends to a learner has arrived, or can. */
+const getsSync: Truth = (world, { name, learner }) =>
+  isOpen(world, name, learner) || machine(world, learner).context.role.syncMode !== null;
+const someoneGetsSync: Truth = (world, { name }) =>
+  Object.values(leadership(world, name).learners).some(
+    ({ sid, syncMode }) =>
+      syncMode !== null &&
+      machine(world, nameIn(world, sid))?.context.role &&
+      getsSync(world, { name, learner: nameIn(world, sid) }),
+  );
+
 const truths: Readonly<Record<string, Truth>> = {
+  'claim.best': hasVoterInItsRound,
+  'claim.enough': hasVoterInItsRound,
+  'claim.sync.equal': someoneGetsSync,
+  'claim.sync.missing': someoneGetsSync,
+  'claim.sync.empty': getsSync,
+  'claim.sync.snapshot': getsSync,
+  'claim.sync.drop': getsSync,
+  'claim.sync.replace': getsSync,
   'because.majority': needsMajority,
   'because.needsVotes': needsMajority,
   'because.unheard': needsMajority,
@@ -44,7 +73,8 @@ const truths: Readonly<Record<string, Truth>> = {
   'because.tie': hasNewestLog,
   'because.vote': hasNewestLog,
   'because.paper': ({ setup }) => setup.config.variant === 'paper',
-  'because.noCandidate': (world, { name, leader = name, rival, kind }) =>
+  'because.noCandidate': (world, { name, leader = name, rival, kind, newer }) =>
+    (newer === 'epoch') === end(named(world, rival).disk.stable) <= end(named(world, leader).disk.stable) &&
     hasNewerLog(world, rival, leader) &&
     (kind === 'unheard' ? !isOpen(world, rival, leader) : !phase(world, rival).startsWith('looking')),
   'because.candidateCut': (world, { name }) =>

@@ -114,7 +114,7 @@ describe('the story of a ZooKeeper run', () => {
     const restart = ['crash S1', 'start S1', 'run settled', 'crash leader', 'run settled'];
     const said = toldIn('---', 'servers: 7', 'seed: 1', '---', 'run settled', ...restart);
     expect(said).toContain('S6 has no write yet, and gets a snapshot.');
-    expect(said).not.toContain('All followers of S1 already have its log.');
+    expect(said).not.toContain('The followers that S1 has checked have its log.');
   });
 
   it('says why a leader that wrote nothing gets a snapshot when it returns', () => {

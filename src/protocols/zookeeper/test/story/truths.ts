@@ -324,7 +324,8 @@ export const firstTruths: Readonly<Record<string, Truth>> = {
     /^(following|observing|leading) (discovery|synchronization)/.test(phase(world, name)),
   'zookeeper.story.claim.unknown': (world) => lastOutcome(world) === 'lost',
   'zookeeper.story.claim.dropsRequest': (world, { name, how }) =>
-    lastOutcome(world) === 'lost' && (how === 'dies' ? isDown(world, name) : hasNoRole(world, name)),
+    lastOutcome(world) === 'lost' &&
+    (how === 'dies' || how === 'losesPower' ? isDown(world, name) : hasNoRole(world, name)),
   'zookeeper.story.claim.reads': (world) => lastOutcome(world) === 'answered',
   'zookeeper.story.claim.oldData': (world, { name }) =>
     lastOutcome(world) === 'answered' &&
