@@ -159,6 +159,21 @@ it.each([
     'claim.survives',
     { name: 'S3', zxid: '1.2' },
   ],
+  [
+    'a second winner, while a restarted one still waits for followers',
+    'servers: 5; seed: 18',
+    'run 255208us; S5 create /a; run 12039us; crash S5; run 242926us; die S4; run 2723us; start S4; start S5',
+    'because.elected',
+    { name: 'S3' },
+  ],
+  [
+    'a restarted candidate that counts outdated votes',
+    `${lateClient}; seed: 83`,
+    `run 252855us; start C1; S1 create -s /note- x; run 170us; partition S4 S5 / S1 S2 S3 C1; run 10210034us; crash S3
+    heal; start S3`,
+    'claim.counted',
+    { name: 'S3', who: 'self' },
+  ],
 ])('the story tells the truth about %s', (_, setup, commands, id, values) => {
   const text = `---; ${setup}; ---; ${commands}; run settled`.replaceAll('; ', '\n');
   const script = scriptOf(text, [zookeeperEntry, serviceEntry]);

@@ -38,9 +38,14 @@ function situation(past: Past<ZooKeeper>): readonly Claim[] {
   const known = situations.get(step);
   if (known !== undefined) return known;
   const now = situationIn(past);
+  const news = latestNews(past);
+  // A count of outdated votes leaves the situation as it is. That must begin anew, or the count would stay the headline after its wait.
   const told =
-    latestNews(past)?.step === step.index
-      ? now.filter((claim) => situationBefore(past).some((old) => textOf(old) === textOf(claim)))
+    news?.step === step.index
+      ? now.filter(
+          (claim) =>
+            news.claim.kind !== 'counted' && situationBefore(past).some((old) => textOf(old) === textOf(claim)),
+        )
       : now;
   situations.set(step, told);
   return told;

@@ -19,7 +19,7 @@ import { configIn, configOf } from '../voter-lists';
 import { reportsWholeLog, restingOn, wholeLog } from './basis';
 import type { Claim } from './kinds';
 import { whyMajority, withoutObservers } from './majority';
-import { overtakenBy } from './overtaken';
+import { type Overtaken, overtakenBy } from './overtaken';
 import {
   beats,
   countsLog,
@@ -194,7 +194,7 @@ function voting(past: Past<ZooKeeper>, { config, candidate, electors }: Overview
   if (candidate === null) return otherwise();
   const supporters = electors.filter((id) => voteOf(processOf(world, id))?.leader === candidate);
   const values = { name: nameIn(world, candidate) };
-  const favourite = (): Claim | null => best(world, electors, candidate, () => overtakenBy(past, candidate));
+  const favourite = (): Claim | null => best(world, electors, candidate, overtakenBy(past, candidate));
   // Once a server has counted the votes, the news says so. But a count is no news if another server still waits after an earlier one.
   if (isQuorum(config, supporters) && supporters.some((id) => hasCounted(world, id)))
     return (
@@ -334,20 +334,17 @@ const never = (world: World<ZooKeeper>, id: ProcessId): Sentence => surprise('no
 const losers = ({ setup: { config } }: World<ZooKeeper>, votes: readonly Vote[], winner: Vote): readonly Vote[] =>
   votes.filter(({ leader }) => leader !== winner.leader && leader >= 0 && weightOf(config, leader) > 0);
 
-/** Finds the favourite that the winner has displaced. That replays steps, so it runs only on demand. */
-type Overtaken = () => ProcessId | null;
-
 /** The vote to compare the winner with: the second best. If larger ids lose, the best of them, unless they had lost to another before. */
 function rivalOf(world: World<ZooKeeper>, votes: readonly Vote[], winner: Vote, overtaken?: Overtaken): Vote | null {
   const others = losers(world, votes, winner);
   const larger = others.filter(({ leader }) => leader > winner.leader);
-  const former = larger.length > 0 ? overtaken?.() : null;
-  const displaced = others.find((vote) => vote.leader === former && larger.every((each) => beats(world, vote, each)));
-  if (displaced !== undefined) return displaced;
-  return (larger.length > 0 ? larger : others).reduce<Vote | null>(
+  const rival = (larger.length > 0 ? larger : others).reduce<Vote | null>(
     (chosen, vote) => (chosen !== null && !beats(world, vote, chosen) ? chosen : vote),
     null,
   );
+  if (rival === null || larger.length === 0) return rival;
+  const former = overtaken?.(rival.leader);
+  return others.find((vote) => vote.leader === former && beats(world, vote, rival)) ?? rival;
 }
 
 /** Why a vote beats the others. Null if there is no other. */

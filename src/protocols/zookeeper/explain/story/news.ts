@@ -218,7 +218,7 @@ function counted({ past, step, world, actor }: Event): Claim | null {
   // If two votes are enough, the first server that changes its vote counts them. So no earlier claim has said why this one wins.
   const compared =
     quorumSize(config) === 2 && leader !== actor
-      ? best(world, electors, leader, () => overtakenBy(past, leader, step.index))
+      ? best(world, electors, leader, overtakenBy(past, leader, step.index))
       : null;
   return compared === null
     ? told

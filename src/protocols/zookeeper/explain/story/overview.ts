@@ -88,9 +88,12 @@ function beyondFirst(world: World<ZooKeeper>, ids: readonly ProcessId[]): Proces
 function electedIn(world: World<ZooKeeper>, leads: readonly Lead[]): ProcessId | undefined {
   const config = configIn(world);
   if (leads.some((lead) => lead.serves && isQuorum(config, followersOf(world, lead.id)))) return undefined;
+  // The voters of a new winner can still be in their final wait.
+  const votesFor = ({ id }: Lead): number =>
+    configOf(world, id).voters.filter((voter) => voteOf(processOf(world, voter))?.leader === id).length;
   return leads
     .filter(({ serves }) => !serves)
-    .toSorted((a, b) => followersOf(world, a.id).length - followersOf(world, b.id).length)
+    .toSorted((a, b) => votesFor(a) - votesFor(b))
     .at(-1)?.id;
 }
 

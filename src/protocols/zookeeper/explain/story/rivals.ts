@@ -8,7 +8,7 @@ import { noZxid, type Zxid } from '../../model/zxid';
 import { contextOf, leaderKnownTo, placeOf, type Server } from '../ensemble';
 import { configIn } from '../voter-lists';
 import { compareLogs } from './committed';
-import { beats, countsLog, isCut, type Lead } from './overview';
+import { beats, countsLog, isCut, type Lead, overviewOf } from './overview';
 import { surprise } from './say';
 
 /** Why a running server does not win, although its card shows a newer log or epoch than that of the candidate. Null if there is none. */
@@ -31,7 +31,10 @@ const lastWriteOf = ({ disk }: Server): Zxid => last(disk.stable.history)?.zxid 
 /** Names a server in reach whose vote would have beaten that of the elected one. Null if there is none. */
 export function whyBetterVoteLost(world: World<ZooKeeper>, { id, context }: Lead): Sentence | null {
   if (!isShipped(world.setup)) return null;
+  const otherWinners = overviewOf(world).leads.filter((lead) => lead.id !== id && !lead.serves);
   const rival = runningVoters(world).findLast((server) => {
+    // The winner of another election and its followers cast no vote in this one.
+    if (otherWinners.some((other) => other.id === leaderKnownTo(server))) return false;
     const vote = contextOf(server)?.election.initial;
     const takesPart =
       placeOf(server)?.state === 'LOOKING' || placeOf(server)?.phase === 'discovery' || leaderKnownTo(server) === id;

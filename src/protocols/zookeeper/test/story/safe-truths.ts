@@ -60,6 +60,11 @@ const someoneGetsSync: Truth = (world, { name }) =>
 const truths: Readonly<Record<string, Truth>> = {
   'claim.best': hasVoterInItsRound,
   'claim.enough': hasVoterInItsRound,
+  'claim.elected': (world, { name }) =>
+    !namesUp(world).some(
+      (other) =>
+        other !== name && leadership(world, other) && !serves(world, other) && suffices(world, votesFor(world, other)),
+    ),
   'claim.sync.equal': someoneGetsSync,
   'claim.sync.missing': someoneGetsSync,
   'claim.sync.empty': getsSync,
