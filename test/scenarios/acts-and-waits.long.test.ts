@@ -5,7 +5,7 @@ import type { Claim } from '../../src/engine/kernel/story';
 import { toArray } from '../../src/engine/kernel/vector';
 import { nameIn, processOf } from '../../src/engine/kernel/world';
 import { tell } from '../../src/engine/story/telling';
-import { isWaitTrue } from '../play/shared-truths';
+import { isWaitTrue, sharedTruths } from '../play/shared-truths';
 import { type Move, type Played, played, randomMoves } from './random-play';
 
 const setups = [
@@ -67,7 +67,9 @@ const waitOf = ({ says, because }: Claim) => [says, because].find((each) => each
 
 function problemsOfWait(move: Move): readonly string[] {
   const { claim } = scenesOf(move).at(-1);
-  if (claim.because?.id === 'story.replaced.reason') return [];
+  const { because } = claim;
+  if (/^story\.(replaced|minority|leaderless)/.test(because?.id))
+    return sharedTruths[because.id](move.trace, because.values) ? [] : [`false: ${textOf(claim)}`];
   const values = waitOf(claim)?.values;
   if (values === undefined)
     return isStuck(move) && claim.tone === 'plain' && !ownWaits.includes(claim.kind)
@@ -102,7 +104,7 @@ describe('the story', () => {
     [
       'protocol: raft\nservers: 5',
       'partition S4 S5 / S1 S2 S3',
-      'S5 only thinks that it does. S5 waits for one of S1, S2 and S3.',
+      'S5 only thinks that it does. S5 can commit nothing new',
     ],
     ['protocol: multi-paxos', 'isolate leader', 'still thinks that it leads.'],
     ['protocol: paxos', 'P1 propose x; run 4ms; crash P1', 'No value is chosen yet, and P2 can propose.'],

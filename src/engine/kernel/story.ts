@@ -9,6 +9,7 @@ import type { Effect, Facts, ProtocolTypes } from './protocol';
 import type { Ring } from './ring';
 import type { TokenForm } from './token-form';
 import type { Step, Trace } from './trace';
+import type { VerbForm } from './verb-form';
 import type { Process, Running, Setup, World } from './world';
 
 /**
@@ -42,6 +43,8 @@ export interface Story<P extends ProtocolTypes> {
   readonly terms?: readonly Term[];
   /** The present period, for the time line: "epoch 1", "cannot write". */
   period(world: World<P>): PeriodName;
+  /** How far the decision has got, in a protocol without a lasting leader. Null if none was asked for. */
+  outcome?(past: Past<P>): Sentence | null;
   /** What to try at the end of a run, if the protocol knows something better than a crash of its leader. */
   offer?(world: World<P>): WhatIf | null;
   /** What people call the success and the failure of this request, such as commit and abort. */
@@ -75,17 +78,6 @@ export interface OwnVerb {
   /** What the page asks first. Then the answers give the commands. */
   readonly form?: VerbForm;
 }
-
-export interface VerbForm {
-  readonly fields: readonly VerbField[];
-  /** One answer for each field. That of a number can be empty. */
-  commands(answers: readonly string[]): readonly string[];
-}
-
-export type VerbField = { readonly label: Sentence } & (
-  | { readonly type: 'text'; readonly initial: string; readonly isFixed: boolean }
-  | { readonly type: 'number'; readonly least: number; readonly most: number; readonly step: number }
-);
 
 /** A run that ends at the playhead. */
 export type Past<P extends ProtocolTypes> = Trace<P>;
@@ -160,7 +152,7 @@ export interface Waiting {
   readonly reason: StorySentence;
   /** The kinds of claims that say who is stuck, but not for whom. They get the reason before the run rests. */
   readonly explains: readonly string[];
-  /** The kinds of claims that stay as they are, because they say both or explain an error. */
+  /** The kinds of claims that stay as they are, because they say both or explain an error. Also the surprises that no wait replaces. */
   readonly keeps: readonly string[];
   isAtRest(): boolean;
 }

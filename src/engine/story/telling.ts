@@ -1,7 +1,7 @@
 import type { Sentence } from '../kernel/describe';
 import type { Instant, MessageId, ProcessId, StepIndex } from '../kernel/ids';
 import type { Facts, ProtocolTypes } from '../kernel/protocol';
-import { rewind, worldAfter, worldAt } from '../kernel/run';
+import { actorOf, rewind, worldAfter, worldAt } from '../kernel/run';
 import {
   type Claim,
   isEventful,
@@ -14,7 +14,7 @@ import {
 } from '../kernel/story';
 import type { Step, Trace } from '../kernel/trace';
 import { at, emptyVector, last, lowerBound, push, slice, take, type Vector } from '../kernel/vector';
-import type { World } from '../kernel/world';
+import { isRunning, processOf, type World } from '../kernel/world';
 import { choiceClaim } from './choice-claim';
 import { type Speech, silence, speak } from './speech';
 import { tellWaiting, type WaitStatus } from './waiting';
@@ -155,7 +155,7 @@ function tellStep<P extends ProtocolTypes>(
   const flown = flightOf(step, before.world, story);
   const isPulse = flown?.tokens.length === 0 && followsTimer(trace, step, 2);
   const pulses = isPulse ? push(before.telling.pulses, flown) : before.telling.pulses;
-  if (!isAfterAct && !isEventful(step, before.world, story)) {
+  if (!isAfterAct && !isEventful(step, before.world, story) && !findsLeader(before, step, world, story)) {
     const quiet = { ...before, world, telling: { ...before.telling, pulses } };
     return before.wait === 'due' ? withWaiting(quiet, rewind(trace, step.index, { world, ghost: null }), story) : quiet;
   }
@@ -174,6 +174,22 @@ function tellStep<P extends ProtocolTypes>(
   const flights = flight === null ? draft.telling.flights : push(draft.telling.flights, flight);
   const cuts = step.occurrence.type === 'act' ? cutsAt(draft.telling.cuts, world) : draft.telling.cuts;
   return { ...draft, telling: { ...draft.telling, beats, flights, pulses, cuts } };
+}
+
+/** A mere heartbeat can make a follower of the process that the page speaks of, such as a candidate. */
+function findsLeader<P extends ProtocolTypes>(
+  before: Draft<P>,
+  step: Step<P>,
+  world: World<P>,
+  story: Story<P>,
+): boolean {
+  const actor = actorOf(step);
+  if (actor === null || actor !== before.speech.said?.actor) return false;
+  const [was, now] = [before.world, world].map((each) => {
+    const process = processOf(each, actor);
+    return isRunning(process) ? story.follows?.(process, each) : null;
+  });
+  return was !== now;
 }
 
 function followsTimer<P extends ProtocolTypes>(trace: Trace<P>, { cause }: Step<P>, mostHops: number): boolean {

@@ -15,6 +15,7 @@ export function tellWaiting(waiting: Waiting, { step, claim }: Headline, now: St
   if (claim.tone === 'broken' || waiting.keeps.includes(claim.kind)) return 'none';
   if (isEqual(claim.because, waiting.reason) || isEqual(claim.says, waiting.claim.says)) return 'told';
   const isNew = step === now;
+  if (isNew && waiting.keeps.some((each) => each === claim.because?.surprise)) return 'due';
   const isExplained =
     waiting.explains.includes(claim.kind) && (claim.actor === null || waiting.who.includes(claim.actor));
   if (!(isNew && isExplained) && !waiting.isAtRest()) return 'due';

@@ -1,10 +1,13 @@
 import type { Annotator, LaneMark, StepContext } from '../../../engine/kernel/annotator';
 import type { Facts } from '../../../engine/kernel/protocol';
+import { actorOf, arrivalIn } from '../../../engine/kernel/run';
 import { timerOf } from '../../../engine/kernel/step-event';
+import { at, slice } from '../../../engine/kernel/vector';
 import { processOf } from '../../../engine/kernel/world';
 import { annotatorOf } from '../../shared/annotator';
 import { type DeedWithFacts, deedsIn } from '../../shared/narration';
-import { hasRecord, type LogRecord, type RecordType } from '../model/records';
+import { stableOf } from '../model/processes';
+import { decisionIn, hasRecord, type LogRecord, type RecordType } from '../model/records';
 import type { AtomicCommit } from '../model/state';
 import { isTwoPhase } from '../model/variants';
 import { portrait } from './portrait';
@@ -26,7 +29,8 @@ export const annotator: Annotator<AtomicCommit> = annotatorOf(portrait, {
     'presumes-commit': 'note',
     'decides-alone': 'note',
   },
-  reasons: ['prepared-before-yes', 'decision-before-sent', 'precommit-before-commit', 'all-voted-yes'],
+  reasons: ['prepared-before-yes', 'decision-before-sent', 'precommit-before-commit', 'all-voted-yes', 'stays-decided'],
+  reworded: ['stays-decided'],
   obvious: [
     'ack-counted',
     'precommit-acknowledged',
@@ -56,14 +60,30 @@ export const annotator: Annotator<AtomicCommit> = annotatorOf(portrait, {
     savedRecords(context).map((record) => ({ id: 'atomic-commit.report.saved', values: { record } })),
 });
 
-function moreFacts({ name, facts }: DeedWithFacts, { trace }: Context): Facts {
-  const { config } = trace.setup;
+function moreFacts({ name, facts }: DeedWithFacts, context: Context): Facts {
+  const { config } = context.trace.setup;
+  if (name === 'stays-decided') return { part: partIn(context) };
   if (name === 'all-voted-yes') return { isUnanimous: facts.yes === facts.of };
   if (name !== 'asks-decision') return {};
   // In two-phase commit, the other participants can be in doubt too. Only the coordinator can always end it.
   const missing = isTwoPhase(config) ? [config.coordinator] : (facts.asked ?? []);
   // With its number, each attempt would be news, and none would fold as a retry.
   return { missing, attempt: null };
+}
+
+/** What a participant had to do with the transaction whose decision arrives. A crash can have erased that it was asked. */
+function partIn(context: Context): 'unasked' | 'unknown' | 'decided' {
+  const { trace, step, process } = context;
+  const tx = arrivalIn(step)?.message.tx;
+  const before = processOf(context.before(), process);
+  if (tx == null || before === undefined) return 'decided';
+  const requested = at(trace.head.world.requests, tx - 1)?.step ?? 0;
+  for (const earlier of slice(trace.steps, requested, step.index)) {
+    const message = actorOf(earlier) === process ? arrivalIn(earlier)?.message : undefined;
+    if (message?.tx === tx && 'change' in message)
+      return decisionIn(stableOf(before).log, tx) === null ? 'unknown' : 'decided';
+  }
+  return 'unasked';
 }
 
 const decisionMark = (id: string, values: Facts): LaneMark => ({

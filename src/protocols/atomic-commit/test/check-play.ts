@@ -21,6 +21,7 @@ export const checkPlay: PlayChecker<AtomicCommit> = ({ trace, scenes, keys }) =>
   ...checkKeySentences({ trace, scenes, keys }),
   ...checkCauses({ trace, scenes }),
   ...untoldTransfers(trace, scenes),
+  ...untoldRelease(trace, scenes.at(-1)),
   ...untoldDoubt(trace, scenes.at(-1).claim),
 ];
 
@@ -66,6 +67,16 @@ function untoldDoubt({ head }, { kind, tone, because }) {
     ['blocked', 'blocked.vain', 'awaitsLast', 'waiting'].includes(kind) || because?.id === 'story.waits.reason';
   const isStuck = head.world.processes.some((each) => isRunning(each) && isInDoubt(each));
   return isStuck && !isTold && tone !== 'broken' ? [`the story rests on ${kind}, while a process is in doubt`] : [];
+}
+
+/** The story must not rest on a repair, if a participant has unlocked its row since. */
+function untoldRelease(trace, { step, claim }) {
+  if (!['act.heal', 'act.start', 'restored'].includes(claim.kind)) return [];
+  const { processes } = trace.head.world;
+  const isReleased = worldAt(trace, step).processes.some(
+    (each, i) => lockOf(each) !== null && lockOf(processes[i]) === null,
+  );
+  return isReleased ? [`the story rests on ${claim.kind}, although a row was unlocked since`] : [];
 }
 
 const has = ({ log }, tx, ...types) => log.some((record) => record.tx === tx && types.includes(record.type));
@@ -123,6 +134,7 @@ const checks = {
   'forgets.because': (facts) => isVariant(`presumed-${facts.values.decision}`)(facts),
   asks: ({ named }) => isInDoubt(named),
   'told.commit.because': hasBalance,
+  'late.because': hasBalance,
   'told.abort.because': hasBalance,
   untouched: ({ named, tx }) => !has(stableOf(named), tx, 'redo'),
   'leads.abort.because': hasNoPreCommit,

@@ -1,6 +1,7 @@
 import type { ProcessId } from '../../../engine/kernel/ids';
 import { type Process, processOf, type World } from '../../../engine/kernel/world';
-import { commonWait, isInReach, quorumWait, replacedWait, type Wait } from '../../shared/faults/wait';
+import { leaderlessWait, minorityWait, replacedWait } from '../../shared/faults/leader-waits';
+import { commonWait, isInReach, quorumWait, type Wait } from '../../shared/faults/wait';
 import type { Faults } from '../../shared/faults/with-faults';
 import type { PaxosCommit } from '../model/commit/state';
 import type { FastPaxos } from '../model/fast/state';
@@ -10,13 +11,13 @@ import type { Paxos } from '../model/state';
 import { isInDoubt, isTrying } from './commit/group';
 import { contextOf } from './group';
 import { hopelessPhase, type Variant } from './in-vain';
-import { leaderOf, contextOf as serverOf, stateOf } from './multi/cluster';
+import { leaderOf, contextOf as serverOf, stableOf, stateOf } from './multi/cluster';
 
 const explains = ['inVain'];
 
 export const basicFaults: Faults<Paxos> = { waitIn: (world) => acceptorWait(world, isProposing), explains };
 export const fastFaults: Faults<FastPaxos> = { waitIn: (world) => acceptorWait(world, isProposing), explains };
-export const multiFaults: Faults<MultiPaxos> = { waitIn: serverWait, explains };
+export const multiFaults: Faults<MultiPaxos> = { waitIn: serverWait, explains, keeps: ['lostClient'] };
 export const commitFaults: Faults<PaxosCommit> = {
   waitIn: (world) => acceptorWait(world, isTrying) ?? leaderWait(world),
   explains,
@@ -42,9 +43,16 @@ function acceptorWait<P extends Variant>(world: World<P>, isActive: (member: Pro
 function serverWait(world: World<MultiPaxos>): Wait | null {
   const wait = acceptorWait(world, (server) => serverOf(server)?.lead != null);
   const leader = world.setup.config.prepares === 'once' ? leaderOf(world) : null;
-  if (wait === null || leader === null || hopelessPhase(world, leader)) return wait;
-  const old = wait.who.find((id) => stateOf(processOf(world, id)) === 'leading');
-  return old === undefined ? wait : replacedWait(world, wait, old, leader);
+  if (wait === null || leader === null) return wait;
+  const newest = Math.max(...world.processes.map((server) => stableOf(server).promised));
+  const old = wait.who.find((id) => {
+    const server = processOf(world, id);
+    return stateOf(server) === 'leading' && Number(serverOf(server)?.lead?.ballot) < newest;
+  });
+  if (!hopelessPhase(world, leader))
+    return old === undefined ? minorityWait(world, wait, leader) : replacedWait(world, wait, old, leader);
+  if (old === undefined) return wait;
+  return world.processes.every(({ id }) => hopelessPhase(world, id)) ? leaderlessWait(world, wait, old) : null;
 }
 
 /** The participants in doubt that reach nobody who could finish the transaction. */

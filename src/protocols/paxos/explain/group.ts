@@ -44,7 +44,12 @@ function firstChoice({ milestones, setup }: Pick<Past<Paxos>, 'milestones' | 'se
 }
 
 /** The votes on the disks at the start, then those of the run. */
-function* votesIn({ milestones, setup }: Pick<Past<Paxos>, 'milestones' | 'setup'>) {
+export function* votesIn({
+  milestones,
+  setup,
+}: Pick<Past<Paxos>, 'milestones' | 'setup'>): Generator<
+  Proposal & { readonly process: ProcessId; readonly step: number }
+> {
   for (const { id, stable } of setup.processes)
     if (stable.accepted !== null && setup.config.acceptors.includes(id))
       yield { ...stable.accepted, process: id, step: 0 };

@@ -21,9 +21,10 @@ describe('the story of Paxos', () => {
     expect(quorum?.have.length).toBeGreaterThanOrEqual(quorum?.need ?? 99);
   });
 
-  it('names the highest promise that a late proposer has missed', () => {
+  it('names the highest promise that a late proposer has missed, unless it is behind a cut', () => {
     const alone = ['run 1ms', 'partition P2 A3 / P1 A1 A2', 'P2 propose y', 'run 2s', 'crash P2', 'P1 propose x'];
-    const { trace, said } = told('protocol: paxos', ...alone, 'run until proposed');
+    expect(told('protocol: paxos', ...alone, 'run until proposed').said.join()).not.toContain('does not know yet');
+    const { trace, said } = told('protocol: paxos', ...alone, 'run 9ms', 'heal', 'run until proposed');
     const a3 = trace.setup.processes.findIndex(({ name }) => name === 'A3');
     const { promised } = trace.head.world.processes[a3].disk.stable;
     expect(promised).toBeGreaterThan(2);

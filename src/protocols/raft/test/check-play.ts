@@ -2,13 +2,14 @@ import type { Facts } from '../../../engine/kernel/protocol';
 import { worldAt } from '../../../engine/kernel/run';
 import type { Claim } from '../../../engine/kernel/story';
 import { toArray } from '../../../engine/kernel/vector';
+import { nameIn } from '../../../engine/kernel/world';
 import { restingScene } from '../../../engine/story/key-scenes';
 import { type PlayChecker, pastAt, repeatedHeadlines, untoldLosses } from '../../shared/test/play';
 import { lastIndex, termAt } from '../model/log';
 import type { Raft } from '../model/state';
 import { checkCauses } from './check-causes';
 import { keyProblems } from './story/key-truths';
-import { contextOf, isCutFrom, leads, majorityIn, type RaftWorld, reachesEnough, stateOf } from './story/observed';
+import { contextOf, isCutFrom, leads, majorityIn, type RaftWorld, reachesEnough } from './story/observed';
 import { falseAt, toldRun } from './story/told-run';
 
 export const checkPlay: PlayChecker<Raft> = (play) => {
@@ -29,7 +30,7 @@ export const checkPlay: PlayChecker<Raft> = (play) => {
       )
       .map(({ step, claim }) => `step ${step}: false: ${claim.because.id}`),
     ...[ending, resting].flatMap((claim) => falseIn(run.steps.length - 1, claim, states.includes(claim.kind))),
-    ...(hidesLeader(run.head.world, ending) ? ['rests on the wait of an old leader'] : []),
+    ...(hidesLeader(run.head.world, ending) ? ['rests on a wait, although a leader works'] : []),
     ...untoldLosses(play, ({ step, claim }, { target, outcome }) =>
       outcome.type === 'lost'
         ? step === outcome.step && claim.because?.id === 'raft.story.because.lostClient'
@@ -39,6 +40,7 @@ export const checkPlay: PlayChecker<Raft> = (play) => {
       .filter(({ milestone }) => milestone === 'truncated')
       .filter(({ step }) => !scenes.some((scene) => scene.step === step && drops.includes(scene.claim.kind)))
       .map(({ step }) => `step ${step}: nothing tells that a server drops entries`),
+    ...untoldSurvivals(play),
     ...repeatedHeadlines(play),
     ...checkCauses(play),
     ...keyProblems(play),
@@ -49,9 +51,25 @@ export const checkPlay: PlayChecker<Raft> = (play) => {
 const states = ['lacks', 'mismatch', 'caughtUp', 'believes', 'tooOld', 'split', 'votes', 'enoughVotes', 'keepsAsking'];
 const drops = ['drops', 'replaces', 'erases'];
 
+/** If a new leader commits a write that it has never known as committed, that step must name the write. */
+const untoldSurvivals: PlayChecker<Raft> = ({ trace, scenes }) => {
+  const commits = toArray(trace.milestones).filter(({ milestone }) => milestone === 'committed');
+  return commits.flatMap(({ process, step, facts }, i) => {
+    const earlier = commits.slice(0, i);
+    if (earlier.some((each) => each.facts.entryTerm >= facts.entryTerm)) return [];
+    const known = Math.max(0, ...earlier.filter((each) => each.process === process).map((each) => each.facts.index));
+    const write = toArray(contextOf(worldAt(trace, step), nameIn(trace, process)).stable.log.entries)
+      .slice(known, facts.index)
+      .findLast(({ term, command }) => term < facts.entryTerm && command.type === 'set')?.command;
+    if (write === undefined) return [];
+    const { says, because } = scenes.find((scene) => scene.step === step)?.claim ?? {};
+    const isNamed = [says?.values.entry, because?.values.older].includes(`${write.key} = ${write.value}`);
+    return isNamed ? [] : `step ${step}: nothing tells that a write has survived`;
+  });
+};
+
 const hidesLeader = (world: RaftWorld, { says }: Claim): boolean =>
   says.id === 'story.waits' &&
-  stateOf(world, says.values.whoLast) === 'leader' &&
   world.setup.processes.some(({ name }) => leads(world, name) && reachesEnough(world, name));
 
 /** What a reason must meet when it is new. These checks assume all rules, fixed members and no snapshots. */

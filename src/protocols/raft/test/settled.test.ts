@@ -63,7 +63,7 @@ it.each([
 it.each([
   ['off', ['S1 asks for votes in term 2.', 'S1 tries again in term 3.']],
   // A pre-vote needs no new term.
-  ['on', ['S1 asks whether the others would vote for it.', 'S1 waits for two of S2, S3, S4 and S5.']],
+  ['on', ['S1 asks whether the others would vote for it.', 'S5 leads. S1 reaches no majority.']],
 ])('a run goes on until a server that is cut off has asked for votes (pre-vote: %s)', (preVote, told) => {
   const setup = `---\nprotocol: raft\nconfig: {preVote: ${preVote}}\n---\nrun settled\nleader set x 1\nrun settled`;
   const claims = claimsAfter(`${setup}\nisolate S1`);
@@ -86,7 +86,7 @@ it('says why the election of a server that is cut off fails', () => {
   const asks = claims.findLast(({ says }) => says.id === 'raft.story.claim.campaigns');
   expect(asks).toMatchObject({
     says: { values: { name: 'S1' } },
-    because: { id: waits, values: { missing: 2, cause: 'cut' } },
+    because: { id: 'story.minority', values: { missing: 2, cause: 'cut' } },
   });
 });
 

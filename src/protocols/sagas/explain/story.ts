@@ -32,6 +32,11 @@ export const story: Story<Shop> = {
   ring: (process) => ringOf(process, 'answer', say('story.ring')),
   tallies: () => [],
   period: (world) => say(`story.period.${diskOf(world, orderService).calls.length > 0 ? 'open' : 'quiet'}`),
+  outcome({ head: { world } }) {
+    const order = last(diskOf(world, orderService).orders);
+    const isAsked = order !== undefined && last(world.requests)?.request.type === 'order';
+    return isAsked ? say('story.outcome', { order: order.id, status: order.status }) : null;
+  },
   write: () => 'O order 1',
   verb: (process, world) => (process.kind === 'order' ? null : verbOf('read', process, world)),
   moreVerbs: (process, world) =>

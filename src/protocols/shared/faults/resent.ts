@@ -1,7 +1,7 @@
 import type { ProcessId } from '../../../engine/kernel/ids';
 import { inFlight } from '../../../engine/kernel/intervene';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
-import { actorOf, worldAt } from '../../../engine/kernel/run';
+import { actorOf, arrivalIn, worldAt } from '../../../engine/kernel/run';
 import type { Claim, Past, Story } from '../../../engine/kernel/story';
 import type { Step } from '../../../engine/kernel/trace';
 import { at, last } from '../../../engine/kernel/vector';
@@ -22,7 +22,7 @@ const longestGap = 300;
 export function resentClaims<P extends ProtocolTypes>(
   past: Past<P>,
   { tokens }: Story<P>,
-  repeats: readonly string[],
+  { repeats, questions }: Readonly<Record<'repeats' | 'questions', readonly string[]>>,
 ): readonly Claim[] {
   const step = last(past.steps);
   const from = step && actorOf(step);
@@ -38,11 +38,34 @@ export function resentClaims<P extends ProtocolTypes>(
     const lost = lostBefore(past, { from, to, message }, isRepeated);
     if (lost === null || looksOf(lost) !== looksOf(message)) continue;
     if (isRepeated && JSON.stringify(lost) !== JSON.stringify(message)) continue;
-    const says = general('story.resent', { name: nameIn(world, from), what: message.type });
-    const because = general('story.resent.because', {});
+    const values = { name: nameIn(world, from), what: message.type };
+    const isAnswer = isRepeated && wasAsked(past, { from, to, message }, questions);
+    const says = isAnswer
+      ? general('story.answers', { ...values, asker: nameIn(world, to) })
+      : general('story.resent', values);
+    const because = isAnswer ? null : general('story.resent.because', {});
     return [claim('resent', says, news, { actor: from, because, step: step.index, about: about(from, to) })];
   }
   return [];
+}
+
+/** Whether the receiver has asked since the previous message of this type on this link. */
+function wasAsked<P extends ProtocolTypes>(
+  { steps }: Past<P>,
+  { from, to, message }: Sent<P>,
+  questions: readonly string[],
+): boolean {
+  for (let i = steps.length - 1; i >= steps.length - longestGap; i--) {
+    const step = at(steps, i);
+    if (step === undefined || actorOf(step) !== from) continue;
+    const hasSent = step.effects.some(
+      (each) => each.type === 'send' && each.to === to && each.message.type === message.type,
+    );
+    if (hasSent && i < steps.length - 1) return false;
+    const arrival = arrivalIn(step);
+    if (arrival?.from === to && questions.includes(arrival.message.type)) return true;
+  }
+  return false;
 }
 
 function hasRecentDrop<P extends ProtocolTypes>({ interventions, steps }: Past<P>): boolean {

@@ -74,22 +74,6 @@ export function quorumWait<P extends ProtocolTypes>(
   return need === null ? wait : { ...wait, missing: need - (of - awaited.length), quorum: { need, of } };
 }
 
-/** The wait of a leader that another one has replaced. Then the news is who leads. */
-export function replacedWait<P extends ProtocolTypes>(
-  world: World<P>,
-  wait: Wait,
-  old: ProcessId,
-  leader: ProcessId,
-): Wait {
-  const values = { leader: nameIn(world, leader), old: nameIn(world, old) };
-  const sentences = {
-    says: general('story.replaced', values),
-    because: waitSentences(world, wait).reason,
-    reason: general('story.replaced.reason', values),
-  };
-  return { ...wait, sentences };
-}
-
 /** The wait that misses the fewest processes, with everybody who waits for the same ones. */
 export function commonWait(waits: readonly Wait[]): Wait | null {
   const [first] = waits.toSorted((a, b) => a.awaited.length - b.awaited.length);

@@ -13,20 +13,22 @@ export interface Faults<P extends ProtocolTypes> {
   waitIn(world: World<P>): Wait | null;
   /** The kinds of claims that say who is stuck, but not for whom. */
   readonly explains?: readonly string[];
-  /** The kinds of claims that stay as they are, because they say both or explain an error. */
+  /** The kinds of claims that stay as they are, because they say both or explain an error. Also the surprises that no wait replaces. */
   readonly keeps?: readonly string[];
   /** The messages that a process repeats until they arrive, if no claim tells that. */
   readonly repeats?: readonly P['message']['type'][];
+  /** The messages that ask for one of those. What follows is an answer, even if its sender would never repeat it. */
+  readonly questions?: readonly P['message']['type'][];
 }
 
 /** Adds what every protocol tells in the same words: who waits for whom, several repairs at once, and a lost message that is sent again. */
 export const withFaults = <P extends ProtocolTypes>(
   story: Story<P>,
   { isSettled }: Pick<Dialect<P>, 'isSettled'>,
-  { waitIn, explains = [], keeps = [], repeats = [] }: Faults<P>,
+  { waitIn, explains = [], keeps = [], repeats = [], questions = [] }: Faults<P>,
 ): Story<P> => ({
   ...story,
-  claims: (past) => [...withRestored(past, story.claims(past)), ...resentClaims(past, story, repeats)],
+  claims: (past) => [...withRestored(past, story.claims(past)), ...resentClaims(past, story, { repeats, questions })],
   waiting(past) {
     const { world } = past.head;
     const wait = isShipped(past.setup) && hasFault(world) ? waitIn(world) : null;

@@ -18,6 +18,7 @@ export const faults: Faults<AtomicCommit> = {
   waitIn: (world) => commonWait(world.processes.flatMap((each) => outcomeWait(world, each) ?? [])) ?? ackWait(world),
   keeps: ['blocked', 'blocked.vain', 'awaitsLast', 'readWaits'],
   repeats: ['COMMIT', 'ROLLBACK', 'doCommit', 'Abort'],
+  questions: ['DECISION-REQUEST'],
 };
 
 function outcomeWait(world: World<AtomicCommit>, process: CommitProcess): Wait | null {

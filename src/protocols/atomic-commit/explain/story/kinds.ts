@@ -26,6 +26,7 @@ export const claimKinds = [
   'told.abort',
   'untouched',
   'answered',
+  'late',
   'peer',
   'timer.commit',
   'timer.abort',

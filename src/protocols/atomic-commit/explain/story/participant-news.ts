@@ -29,10 +29,11 @@ export function decisionNews(
       each.milestone === reached.milestone && kindOf(past, each, before.slice(0, before.indexOf(each))) === kind,
   );
   const finished = finish(past, { ...course, milestones: [...before, reached] });
-  const isTold = ['peer', 'alone', 'timer', 'leads'].includes(kind) && !isKnown;
-  if (finished !== null && !isTold) return finished;
-  if (kind === 'refused' || isKnown) return null;
+  const isTold = ['peer', 'alone', 'timer', 'leads'].includes(kind);
+  if (kind === 'refused' || isKnown) return finished;
   const { from, balance, reason, source } = factsOf(past, reached);
+  const isPresumed = source === 'presumption';
+  if (finished !== null && !isTold && !isPresumed) return finished;
   const decision = reached.milestone === 'committed' ? 'commit' : 'abort';
   const values = {
     name: nameIn(past, reached.process),
@@ -41,8 +42,8 @@ export function decisionNews(
     decision,
   };
   const id: ClaimKind = kind === 'told' || kind === 'timer' || kind === 'leads' ? `${kind}.${decision}` : kind;
-  // The last one to decide also says how, if no coordinator has told it.
-  if (finished !== null) return { ...finished, because: unusual(say(`claim.${id}`, values)) };
+  // The last one to decide also says how, if no coordinator has told it from its records.
+  if (finished !== null) return { ...finished, because: unusual(say(`claim.${isPresumed ? reason : id}`, values)) };
   return claimOf(id, reached.process, values, {
     about: about(reached.process, ...(from === null ? [] : [from])),
     why: reason ?? (kind === 'leads' && decision === 'commit' ? ifAllSaidYes(past, `${id}.because`) : `${id}.because`),
@@ -87,7 +88,7 @@ interface Circumstances extends Pick<Claim, 'source'> {
   readonly reason: string | null;
 }
 
-function factsOf(past: CommitPast, reached: Milestone): Circumstances {
+export function factsOf(past: CommitPast, reached: Milestone): Circumstances {
   const choice = choiceBefore(past, reached);
   const balance = Number(rulesIn(at(past.steps, reached.step)).get('lock-released')?.balance ?? 0);
   const rules = rulesIn(choice);

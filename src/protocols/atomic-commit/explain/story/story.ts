@@ -10,7 +10,9 @@ import { face, ring } from './face';
 import { fields } from './fields';
 import { keySentences } from './key-sentences';
 import type { Claim } from './kinds';
+import { lateDecision } from './late-decision';
 import { newsOf } from './news';
+import { outcome } from './outcome';
 import { say } from './parts';
 import { period } from './period';
 import { place } from './place';
@@ -31,6 +33,7 @@ export const story: Story<AtomicCommit> = {
   follows,
   tallies,
   period,
+  outcome,
   write,
   endings,
 };
@@ -54,7 +57,8 @@ export function claims(past: CommitPast): readonly Claim[] {
   const { claims: acts, step: acted } = lastActClaims(past);
   const readers = readerClaims(past, course?.from ?? 0);
   if (course === null) return acts.length + readers.length === 0 ? [idleClaim(past)] : [...acts, ...readers];
-  const news = newsOf(past, course);
+  const [current, late] = [newsOf(past, course), lateDecision(past, course)];
+  const news = late !== null && late.step > (current?.step ?? -1) ? late : current;
   const isNews = news !== null && news.step >= acted;
   const damage = lastingDamage(past, course);
   const newest = [...(isNews ? [{ ...news.claim, step: news.step }] : acts), ...readers];

@@ -243,6 +243,10 @@ export const evidence: Readonly<Record<string, Check>> = {
   'dies.undecided': both(isDown, aborts),
   'dies.decided': isDown,
   'dies.telling': isDown,
+  late: ({ trace, named, values }) =>
+    values.tx < transaction(trace) &&
+    named.state?.context.lock !== values.tx &&
+    logOf(named).some(({ tx, type }) => tx === values.tx && type === values.decision),
   'dies.queued': isDown,
   'returns.inDoubt': isUp,
   'returns.precommitted': ({ named }) => logOf(named).some(({ type }) => type === 'precommit'),

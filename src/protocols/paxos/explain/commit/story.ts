@@ -1,4 +1,5 @@
 import type { Story, Token } from '../../../../engine/kernel/story';
+import { toArray } from '../../../../engine/kernel/vector';
 import { nameIn } from '../../../../engine/kernel/world';
 import { named, voteToken } from '../../../shared/story';
 import { firstBalance } from '../../model/commit/protocol';
@@ -37,6 +38,12 @@ const plain: Story<PaxosCommit> = {
   },
   /** Whether rows are locked. This is what a transaction costs the others. */
   period: ({ processes }) => say(processes.some(isInDoubt) ? 'period.locked' : 'period.free'),
+  outcome({ head: { world }, milestones }) {
+    if (!hasBegun(world)) return null;
+    const decided = toArray(milestones).find(({ milestone }) => milestone === 'decided')?.facts.decision;
+    const [saved = 'open'] = world.processes.flatMap((each) => stableOf(each).outcome ?? []);
+    return say('outcome.transfer', { state: decided ?? saved });
+  },
   lastRequest(world) {
     const { participants, leaders } = world.setup.config;
     const running = world.processes.filter(({ status }) => status === 'up');

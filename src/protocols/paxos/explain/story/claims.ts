@@ -35,6 +35,7 @@ import {
 import { withUnserved } from './unserved';
 import { reportedCause } from './value-causes';
 import { whyAgain } from './why-again';
+import { whyOwnValue } from './why-own-value';
 
 type PaxosPast = Past<Paxos>;
 
@@ -272,10 +273,7 @@ function proposes(past: PaxosPast, reached: Milestone, values: Facts): Claim {
   // The page must draw the proposals even if all acceptors refuse them.
   const more = { about: about(process, ...past.setup.config.acceptors) };
   if (heard === null) {
-    const newer = newerPromise(past, reached);
-    const because =
-      tornIn(past, values) ??
-      (newer && unusual(say('because.proposesLate', { ...newer.facts, name: nameIn(past, newer.process) })));
+    const because = tornIn(past, values) ?? whyOwnValue(past, reached);
     // It is free to choose although an acceptor has had another value.
     const isKey = [...slice(past.milestones)].some(
       (each) => each.milestone === 'accepted' && each.facts.value !== facts.value,
@@ -334,14 +332,6 @@ const acceptsOf = ({ steps }: PaxosPast, { by, ballot, step }: Choice): readonly
 /** Only the first event of a kind needs its reason. */
 const onlyFirst = (past: PaxosPast, { milestone, step }: Milestone): Partial<Claim> =>
   [...slice(past.milestones)].some((each) => each.milestone === milestone && each.step < step) ? { because: null } : {};
-
-/** The highest promise for a newer ballot that an acceptor has made before this proposal. */
-const newerPromise = (past: PaxosPast, { facts, step }: Milestone): Milestone | null =>
-  [...slice(past.milestones)]
-    .filter(
-      (each) => each.milestone === 'promised' && each.step < step && Number(each.facts.ballot) > Number(facts.ballot),
-    )
-    .sort((a, b) => Number(b.facts.ballot) - Number(a.facts.ballot))[0] ?? null;
 
 /**
  * The two proposers that have tried in turn because acceptors refused them, the latest first. Empty if there is no duel. If one of

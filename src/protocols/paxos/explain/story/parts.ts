@@ -250,7 +250,7 @@ export const lostCount = <P extends ProtocolTypes>({ head }: Past<P>, act: Claim
 
 function withLostClients<P extends ProtocolTypes>(past: Past<P>, act: Claim): Claim {
   const count = lostCount(past, act);
-  return count === 0 ? act : { ...act, because: unusual(say('because.lostClient', { count })) };
+  return count === 0 ? act : { ...act, because: unusual(say('because.lostClient', { count }), 'lostClient') };
 }
 
 const refusals = ['NOTAPROPOSER', 'NOTALEARNER', 'NOTAPARTICIPANT'];

@@ -1,4 +1,5 @@
-import type { OwnVerb, VerbField } from '../../../../engine/kernel/story';
+import type { OwnVerb } from '../../../../engine/kernel/story';
+import type { VerbField } from '../../../../engine/kernel/verb-form';
 import { highestBallot, writeRequest } from '../dialect/request-words';
 import { say } from './parts';
 

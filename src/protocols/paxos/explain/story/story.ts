@@ -5,7 +5,7 @@ import { isRunning, nameIn, type World } from '../../../../engine/kernel/world';
 import { named } from '../../../shared/story';
 import { ballotAfter } from '../../model/ballots';
 import type { Paxos, PaxosMessage } from '../../model/state';
-import { contextOf } from '../group';
+import { chosenIn, contextOf } from '../group';
 import { hopelessPhase } from '../in-vain';
 import { messageName } from '../label';
 import { withBallotColours } from './ballot-colours';
@@ -53,6 +53,10 @@ export const plainStory: Story<Paxos> = {
       .filter(({ by, value }) => value !== null && by !== 'nobody' && !hopelessPhase(world, by))
       .filter((tally) => isUnderWay(tally, world));
     return proposing.length > 0 ? proposing : open;
+  },
+  outcome(past) {
+    const chosen = chosenIn(past);
+    return chosen === null ? say('outcome.none') : say('outcome.chosen', { value: chosen.value });
   },
   period(world) {
     const ballots = world.processes.map((process) =>

@@ -28,14 +28,23 @@ const routine = [
   ...reasons('waitFor transfer requested saidYes saidNo enoughLeft asksToFinish takesOver proposesNo keepsNo keepsYes'),
   ...reasons('fixed.commit decided.commit decided.abort hears commits undoes abortsUnasked all.commit all.abort'),
 ];
-const waits = ['story.waits', 'story.waits.because', 'story.waits.reason'];
+const waits = [
+  'story.waits',
+  'story.waits.because',
+  'story.waits.reason',
+  'story.minority',
+  'story.minority.because',
+  'story.leaderless',
+  'story.leaderless.because',
+  'story.leaderless.reason',
+];
 const abort = ['claim.fixed.abort', 'because.fixed.abort'];
 
 /** The surprises that the key sentence of a kind tells in its own words. */
 const toldBy = {
   inVain: ['claim.inVain', 'because.inVain', ...waits],
-  waiting: waits,
-  leadsAll: ['story.replaced', 'story.waits.reason'],
+  waiting: [...waits, 'story.replaced.because'],
+  leadsAll: ['story.replaced', 'story.replaced.because'],
   triesAgain: ['because.triesAgain'],
   refuses: ['because.refuses'],
   mustPropose: ['because.mustPropose'],

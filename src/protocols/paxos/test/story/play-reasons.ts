@@ -1,7 +1,7 @@
 import type { ProtocolTypes } from '../../../../engine/kernel/protocol';
 import { arrivalIn } from '../../../../engine/kernel/run';
 import { toArray } from '../../../../engine/kernel/vector';
-import { hasCutLink } from '../../../../engine/kernel/world';
+import { hasCutLink, positionOf } from '../../../../engine/kernel/world';
 import { pastAt } from '../../../shared/test/play';
 import { voteIn } from '../../model/multi/slots';
 import { canFinish } from './commit-truths';
@@ -41,8 +41,15 @@ export const playReasons: Told<ProtocolTypes>['first'] = {
     canFinish(past) === (kind !== 'tooFew') && (kind !== 'paxos' || !hasCutLink(past.head.world)),
   'because.finishes': (past, { slot, value }) =>
     reached(past, 'accepted').some(({ facts }) => facts.slot === slot && facts.value === value),
-  'because.proposesLate': (past, { name, ballot }) =>
-    reached(past, 'promised', name).some(({ facts }) => facts.ballot === ballot),
+  'because.proposesLate': (past, { name, ballot }) => {
+    const { world } = past.head;
+    const [i, j] = [reached(past, 'proposed').at(-1).process, idOf(past, name)].map((id) => positionOf(world, id));
+    const hasPromised = reached(past, 'promised', name).some(({ facts }) => facts.ballot === ballot);
+    return hasPromised && world.processes[j].status === 'up' && !world.links[i][j].cut;
+  },
+  'because.proposesFreely': (past, { name, acceptor, other }) =>
+    knownBy(past, name).proposer.promises.every(({ accepted }) => accepted === null) &&
+    reached(past, 'accepted', acceptor).some(({ facts }) => facts.value === other),
   'because.knowsAlready': (past, { name, learned }) => knownBy(past, name).learned === learned,
   'because.triesAgain': (past, { name, kind }) => {
     const [before, now] = reached(past, 'prepared', name).slice(-2);

@@ -9,22 +9,14 @@ import { unusual } from '../../../shared/key-sentences';
 import { majority } from '../../../shared/quorum';
 import { about } from '../../../shared/story';
 import { isWrite } from '../../model/commands';
-import {
-  agreeAt,
-  type Entry,
-  entryAt,
-  type Log,
-  lastIndex,
-  newestMembership,
-  type Position,
-  termAt,
-} from '../../model/log';
+import { agreeAt, entryAt, type Log, lastIndex, newestMembership, termAt } from '../../model/log';
 import { everyone, votersOf } from '../../model/members';
 import type { Raft, RaftRequest, RaftResult } from '../../model/state';
 import { contextOf, leaderOf, membersOf, type Server, stableOf, stateOf } from '../cluster';
 import { entryName, entryOn, shortened, shortRequest } from './entry-name';
 import { clockOf, type Event, logRuleOff, lostDisk, unlessOff } from './event';
 import { whyMaybeCommitted } from './first-disks';
+import { inheritedWrite } from './inherited-write';
 import type { Claim } from './kinds';
 import { lostWrites } from './lost-writes';
 import { allDisksWith, areEnough, disksWith, isSafe, isUp, overviewOf } from './overview';
@@ -51,11 +43,20 @@ export function commitClaim({ past, step, world, actor }: Event, index: number):
   const isOlder = (termAt(log, Number(before?.facts.index ?? 0) + 1) ?? term) < term;
   const { voters, members } = overviewOf(world);
   const isOnDisks = areEnough(members, disksWith(world, log, index));
+  const known = Math.max(0, ...commits.map(({ facts }) => Number(facts.index)));
+  const isFirstCommit = entryTerm === term && !commits.some(({ facts }) => facts.entryTerm === term);
+  const write = isFirstCommit ? inheritedWrite({ past, step, world, actor }, log, { known, index }) : null;
+  const name = nameIn(world, actor);
+  // Other news of this step must not hide it.
+  const survival =
+    write &&
+    unusual(unlessOff(world, 'alsoSurvived', { name, older: entryName(write.command, write.term).entry ?? '' }));
   if (!isWrite(command)) {
     const since = Number(before?.facts.entryTerm ?? 0);
     const lost = since < entryTerm ? lostWrites({ past, step, world, actor }, log, since) : null;
     const isHarm = !isOnDisks && world.setup.rulesOff.length > 0;
-    if (lost !== null || !(isOlder || isHarm)) return lost ?? ownCommit(world, actor, log, index);
+    if (lost !== null) return { ...lost, because: survival ?? lost.because };
+    if (!(isOlder || isHarm || write)) return ownCommit(world, actor, log, index);
   }
   const values = { index, ...entryName(command, entryTerm) };
   const more = { about: about(...voters), next: afterSuccess(world, actor), terms: [say('term.block')] };
@@ -68,15 +69,19 @@ export function commitClaim({ past, step, world, actor }: Event, index: number):
       },
     });
   if (!isWrite(command)) {
-    const known = Math.max(0, ...commits.map(({ facts }) => Number(facts.index)));
-    const write = entryTerm === term ? olderWrite(log, known, index) : null;
+    const wasCommitted = write !== null && write.index <= known;
     const because = write
-      ? unusual(unlessOff(world, 'survived', { term: write.term, name: nameIn(world, actor) }))
+      ? unusual(unlessOff(world, 'survived', { term: write.term, name }))
       : unlessOff(world, 'older');
     const named = write ? entryName(write.command, write.term) : {};
     const next = hasErased(past, before?.step ?? -1) ? ifSaved : more.next;
     const entries = write ? world.processes.map(({ id }) => entryOn(id, write)) : undefined;
-    return claimOf('older', null, { ...values, ...named }, { ...more, entries, because, next, isKey: true });
+    return claimOf(
+      'older',
+      null,
+      { ...values, ...named },
+      { ...more, entries, because, next, isKey: isOlder || !wasCommitted },
+    );
   }
   const hasSnapshot = step.effects.some((effect) => effect.type === 'reach' && effect.milestone === 'snapshotTaken');
   // The leader may already have left a joint change. The others count both groups until they hear of that.
@@ -92,7 +97,7 @@ export function commitClaim({ past, step, world, actor }: Event, index: number):
       });
   return claimOf('committed', null, values, {
     ...more,
-    because: hasSnapshot || isJoint || isOthers ? unusual(because) : because,
+    because: hasSnapshot || isJoint || isOthers ? unusual(because) : (survival ?? because),
     terms: [...more.terms, say('term.commitIndex')],
     staysTrue: (later) => isSafe(later, index),
   });
@@ -123,15 +128,6 @@ function ownCommit(world: World<Raft>, leader: ProcessId, log: Log, index: numbe
       },
     },
   );
-}
-
-/** The last write of an older term between two entries. The reader cares more about it than about an empty entry. */
-function olderWrite(log: Log, after: number, before: number): (Entry & Position) | null {
-  for (let index = before - 1; index > after; index--) {
-    const entry = entryAt(log, index);
-    if (entry && isWrite(entry.command) && entry.term !== termAt(log, before)) return { ...entry, index };
-  }
-  return null;
 }
 
 /** New members count for a server as soon as it has them in its log. The leader is the first. */

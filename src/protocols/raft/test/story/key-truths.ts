@@ -4,7 +4,7 @@ import { type Play, pastAt } from '../../../shared/test/play';
 import { lastIndex, lastPosition, termAt } from '../../model/log';
 import type { Raft } from '../../model/state';
 import {
-  areEnoughUp,
+  areTooFew,
   contextOf,
   isHopeless,
   knownBy,
@@ -14,7 +14,6 @@ import {
   reachesEnough,
   stateOf,
   suffices,
-  upVoters,
 } from './observed';
 
 const own = (id: string): string => (id.startsWith('story.') ? id : `raft.story.${id}`);
@@ -46,6 +45,13 @@ const noMajority = [
   ...claims('campaigns again asksFirst vacant keepFailing keepsAsking'),
   ...reasons('vain tooFew asksInVain majority keepsAsking'),
   ...['story.waits', 'story.waits.because', 'story.waits.reason'],
+  ...[
+    'story.minority',
+    'story.minority.because',
+    'story.leaderless',
+    'story.leaderless.because',
+    'story.leaderless.reason',
+  ],
 ];
 
 /** The surprises that a key sentence tells in its own words. */
@@ -58,7 +64,9 @@ const toldBy: Readonly<Record<string, readonly string[]>> = {
   'claim.keepFailing': noMajority,
   'claim.keepsAsking': noMajority,
   'story.waits': noMajority,
-  'story.replaced': ['story.replaced', 'story.replaced.reason', 'story.waits.reason', 'because.twoLeaders'],
+  'story.minority': noMajority,
+  'story.leaderless': noMajority,
+  'story.replaced': ['story.replaced', 'story.replaced.reason', 'story.replaced.because', 'because.twoLeaders'],
   'key.refuses': reasons('refuses.empty refuses.shorter refuses.older'),
   'key.ignores': ['claim.ignores', 'because.ignores'],
   'key.givesUp': ['because.stepsDown.newerTerm'],
@@ -110,7 +118,7 @@ const truths: Readonly<Record<string, KeyTruth<Raft>>> = {
   'key.futilePreVote': isAlone,
   'key.hopeless': ({ head }) => isHopeless(head.world),
   'claim.noSide': ({ head }) => isHopeless(head.world),
-  'key.tooFew': ({ head: { world } }, { have }) => !areEnoughUp(world) && upVoters(world).length === have,
+  'key.tooFew': ({ head: { world } }, values) => areTooFew(world, values),
   'claim.keepFailing': ({ head: { world } }) => world.setup.processes.some(({ name }) => !reachesEnough(world, name)),
   'claim.keepsAsking': ({ head: { world } }, { leader }) => leads(world, leader),
   'key.survived': ({ head: { world } }, { term }, { claim }) =>

@@ -85,6 +85,10 @@ export const listsIn = ({ processes }: RaftWorld): readonly (readonly ProcessId[
     .flatMap((each) => (each.earlier === null ? [each] : [each, each.earlier]))
     .flatMap((each) => knownBy(each).log.memberships)
     .map(({ members: { voters, outgoing } }) => [...new Set([...voters, ...outgoing])]);
+/** Whether no majority is up, and the numbers are those of a list of voters. */
+export const areTooFew = (world: RaftWorld, { have, count }: Readonly<Record<string, unknown>>): boolean =>
+  !areEnoughUp(world) &&
+  listsIn(world).some((voters) => voters.length === count && upAmong(world, voters).length === have);
 /** The servers whose log is not newer than that of a candidate. */
 export function upToDateVoters(world: RaftWorld, candidate: RaftWorld['processes'][number]): readonly ProcessId[] {
   const endOf = (server: RaftWorld['processes'][number]): number => {

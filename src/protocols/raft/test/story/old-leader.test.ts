@@ -90,8 +90,8 @@ it('a leader that was cut off counts its own members, and loses what it wrote al
   // S5 needs three of five votes, whatever S4 has written.
   const votes = all.filter((each) => each.includes('for S5.'));
   expect(votes.map((each) => each.replace(/.*for S5\. /, ''))).toEqual([
-    'Dashed votes are on their way. With them, it has 2 of the 3 that it needs.',
-    'Dashed votes are on their way. It leads once it has counted any three.',
+    'With the votes on their way, it has 2 of the 3 that it needs.',
+    'Votes are still on their way. It leads once it has counted any three.',
   ]);
   expect(all.at(-1)).toBe(
     'S4 drops two entries that its leader lacks. That part was never committed. The clients learn that two requests are lost.',

@@ -7,7 +7,7 @@ import { lastIndex, lastPosition, termAt } from '../../model/log';
 import { type SafetyRule, safetyRules } from '../../model/rules';
 import type { RaftResult, Stable } from '../../model/state';
 import {
-  areEnoughUp,
+  areTooFew,
   connected,
   contextOf,
   hasVote,
@@ -144,11 +144,7 @@ export const lastingTruths: Readonly<Record<string, Truth>> = prefixed({
     listsIn(world).some((voters) => voters.length === count && need === Math.floor(voters.length / 2) + 1),
   ),
   'claim.noneUp': inWorld(({ processes }) => processes.every(({ status }) => status !== 'up')),
-  'claim.tooFew': inWorld(
-    (world, { have, count }) =>
-      !areEnoughUp(world) &&
-      listsIn(world).some((voters) => voters.length === count && upAmong(world, voters).length === have),
-  ),
+  'claim.tooFew': inWorld(areTooFew),
   'claim.unansweredRead': inWorld(
     (world, { name }) =>
       contextOf(world, name)?.reads.some(({ request }) => request !== null) === true && !reachesEnough(world, name),
