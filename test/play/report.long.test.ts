@@ -24,20 +24,22 @@ function played(setup, presses, script = '') {
 }
 
 it.each([
-  ['servers: 5', 'kill wait write wait restore wait', 'S5 dies. S4 leads epoch 2.'],
-  ['servers: 5', 'kill wait kill wait', 'S4 dies. S3 leads epoch 3.'],
-  ['servers: 5', 'split wait', '3 and 2. S3 leads epoch 2. Two servers look for a leader in vain.'],
-  ['servers: 5', 'write wait', 'create /a. Write 1.1 is committed. A crash cannot undo it.'],
   [
-    'servers: 3; clients: {A: {}, B: {}}',
-    'kill wait',
-    'S2 leads, and now accepts writes. B continues its session on S1.',
+    'servers: 5',
+    'kill wait write wait restore wait',
+    'S5 dies. S5 restarts. S4 leads epoch 2. “create /a” is committed.',
   ],
+  ['servers: 5', 'kill wait kill wait', 'S4 dies. S3 leads epoch 3.'],
+  ['servers: 5', 'split wait', 'S1 S2 S3 / S4 S5. S3 leads epoch 2.'],
+  ['servers: 5', 'write wait', 'create /a. Write 1.1 is committed. A crash cannot undo it.'],
+  ['servers: 3; clients: {A: {}, B: {}}', 'kill wait', 'S2 leads. B continues its session on S1.'],
   ['protocol: raft', 'kill wait', 'S5 dies. S2 leads term 2.'],
-  ['protocol: multi-paxos', 'write kill wait', 'S1 dies. S2 knows that v1 is chosen in slot 1.'],
-  ['protocol: two-phase-commit', 'write kill wait restore wait', 'all three participants are blocked.'],
-  ['protocol: saga', 'write kill wait restore wait', 'Order 1 waits for O.'],
-])('the title names the last fault and its own outcome: %s, %s', async (setup, presses, end) => {
+  ['protocol: multi-paxos', 'write kill wait', 'S1 dies. S2 leads. “v1” is committed.'],
+  ['protocol: two-phase-commit', 'write kill wait', 'all three participants are blocked.'],
+  ['protocol: two-phase-commit', 'write kill wait restore wait', 'C dies. C restarts. The transfer aborts.'],
+  ['protocol: saga', 'write kill wait', 'Order 1 waits for O.'],
+  ['protocol: saga', 'write kill wait restore wait', 'O restarts. Order 1 is cancelled.'],
+])('the title names the last fault and the end of the run: %s, %s', async (setup, presses, end) => {
   const [title] = (await reportText(played(setup, presses))).split('\n');
   expect(title.slice(-end.length)).toBe(end);
 });

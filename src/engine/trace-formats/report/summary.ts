@@ -16,14 +16,21 @@ import type { ReportedRun } from './reported-run';
 /** An act, and what follows up to the next one. */
 export interface Episode {
   /** Null for what happens before the first act. */
-  readonly act: (SummaryLine & { readonly isFault: boolean }) | null;
+  readonly act: ActLine | null;
   readonly lines: readonly SummaryLine[];
   /** How it ends, in at most two sentences. Empty if the story says nothing after the act. */
   readonly outcome: readonly Sentence[];
 }
 
-export interface SummaryLine extends Pick<Claim, 'says' | 'because' | 'tone' | 'isKey'> {
+export interface SummaryLine extends Pick<Claim, 'kind' | 'actor' | 'says' | 'because' | 'tone' | 'isKey'> {
   readonly step: StepIndex;
+}
+
+interface ActLine extends SummaryLine {
+  readonly isFault: boolean;
+  readonly isRequest: boolean;
+  /** Only what was done, without its results. */
+  readonly event: Sentence;
 }
 
 interface DoneAct {
@@ -46,18 +53,24 @@ export function summaryOf(run: ReportedRun, telling: Telling, range: StepRange):
   return [null, ...acts].flatMap((done, i): Episode | [] => {
     const keys = keyScenes(between(done?.step ?? start, acts[i]?.step), table);
     if (done === null) return keys.length === 0 ? [] : { act: null, ...courseOf(keys, telling) };
-    const own = keys[0] && tellsAct(keys[0], done) ? keys[0] : undefined;
+    const own = keys[0] && tellsAct(run, keys[0], done) ? keys[0] : undefined;
     const line: SummaryLine = own
       ? lineOf(own)
-      : { step: done.step, says: done.says, because: null, tone: 'plain', isKey: false };
-    return { act: { ...line, isFault: isFault(done.act) }, ...courseOf(keys, telling, own) };
+      : {
+          kind: `act.${done.act.type}`,
+          actor: null,
+          step: done.step,
+          says: done.says,
+          because: null,
+          tone: 'plain',
+          isKey: false,
+        };
+    // Only the story has a sentence for several acts at once.
+    const isGroup = own?.claim.firstStep !== undefined || (done.act.type === 'cut' && line.says.isGeneral);
+    const event = isGroup ? line.says : done.says;
+    const act = { ...line, event, isFault: isFault(done.act), isRequest: done.act.type === 'request' };
+    return { act, ...courseOf(keys, telling, own) };
   });
-}
-
-/** The last fault and its outcome before any further act. Without a fault, the last act. Null if there is none. */
-export function defaultTitle(summary: readonly Episode[], words: ReportedRun['words']): string | null {
-  const { act, outcome = [] } = summary.findLast((each) => each.act?.isFault) ?? summary.at(-1) ?? {};
-  return act ? sentencesText([act.says, ...outcome], words) : null;
 }
 
 /** A request has no full stop, but needs one before another sentence. */
@@ -98,8 +111,10 @@ function mergedActs({ trace }: ReportedRun, scenes: readonly Scene[]): ReadonlyS
 }
 
 /** The story passes over an act if it has something more important to say. */
-function tellsAct({ step, claim }: Scene, { act, ...done }: DoneAct): boolean {
-  if (step !== done.step || claim.step !== step || isNote(claim) || claim.tone === 'broken') return false;
+function tellsAct({ trace }: ReportedRun, { step, claim }: Scene, { act, ...done }: DoneAct): boolean {
+  if (step !== done.step || claim.step !== step || isNote(claim)) return false;
+  // After a violation, the sentence of an act can have the tone of an alarm too.
+  if (claim.tone === 'broken' && toArray(trace.violations).some((each) => each.step === step)) return false;
   const isOwn = 'process' in act && claim.actor === act.process;
   return claim.kind === `act.${act.type}` || claim.firstStep !== undefined || isOwn;
 }
@@ -128,8 +143,8 @@ const presentAt = <T extends Pick<Scene, 'at'>>(all: Vector<T>, scene: Scene): T
   at(all, lowerBound(all, (each) => each.at > scene.at) - 1);
 
 function lineOf({ step, claim }: Scene): SummaryLine {
-  const { says, because, tone } = claim;
-  return { step, says, because, tone, isKey: claim.isKey || isNote(claim) || tone === 'broken' };
+  const { kind, actor, says, because, tone } = claim;
+  return { step, kind, actor, says, because, tone, isKey: claim.isKey || isNote(claim) || tone === 'broken' };
 }
 
 function isFault(act: Act<ProtocolTypes>): boolean {

@@ -1,13 +1,12 @@
 import { foundId } from '../../../../engine/findings/found-id';
 import type { Translate } from '../../../../engine/i18n/translator';
-import { rewind } from '../../../../engine/kernel/run';
 import { at, last, lowerBound, toArray } from '../../../../engine/kernel/vector';
 import { currentTrace } from '../../../../engine/runs/selectors';
 import { otherSide } from '../../../../engine/runs/two-runs';
 import { onPaper } from '../../../../engine/story/notes';
 import { protocolNameIn } from '../../../../engine/story/protocol-name';
-import { tell } from '../../../../engine/story/telling';
-import { defaultTitle, summaryOf } from '../../../../engine/trace-formats/report/summary';
+import { defaultTitle } from '../../../../engine/trace-formats/report/default-title';
+import { sentencesText } from '../../../../engine/trace-formats/report/summary';
 import type { StepRange } from '../../../../engine/trace-formats/step-range';
 import type { OtherRun, WriteOptions } from '../../../../engine/trace-formats/write-options';
 import type { Whereabouts } from '../../../../state/page/contract';
@@ -55,8 +54,7 @@ export function firstOwnAct(state: PlayerState): number | null {
 /** Once the user has acted, the title of the scenario is that of another run. */
 export function reportTitle(state: PlayerState, range: StepRange, words: Translate): string {
   if (firstOwnAct(state) === null) return state.title;
-  const [trace, { entry }] = [rewind(currentTrace(state), range.to), state];
-  return defaultTitle(summaryOf({ trace, entry, words }, tell(trace, entry.story), range), words) ?? '';
+  return sentencesText(defaultTitle({ trace: currentTrace(state), entry: state.entry, words }, range), words);
 }
 
 const partsOf = (state: PlayerState): Omit<OtherRun, 'title' | 'range'> => ({
