@@ -11,6 +11,8 @@ export interface StartBoard<P extends ProtocolTypes = ProtocolTypes> {
   /** The id of the text that says what to type. */
   readonly hint: string;
   readonly log?: LogSyntax;
+  /** The key of the group that has logs, but does not vote. It comes right after the voters. */
+  readonly nonVoters?: string;
   readonly shortcuts?: readonly Shortcut[];
   /** A process in no group can only be stopped. A paste adds processes to the first group with logs. */
   groups(setup: Setup<P>): readonly CardGroup[];
@@ -82,6 +84,10 @@ export interface ReadLog {
   readonly words: readonly string[];
   readonly id?: number | null;
   readonly texts?: CardTexts;
+  /** An entry that cannot occur for a reason that `words` do not show. `position` counts from 0. */
+  readonly mistake?: Omit<Problem, 'path'> & { readonly position: number };
+  /** What a paste puts into the field, if not the words. */
+  readonly fieldText?: string;
 }
 
 /** `notes` say how a text with two meanings was read. `row` is a position among the logs, and `expected` the id of a text. */

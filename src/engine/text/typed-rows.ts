@@ -4,11 +4,13 @@ import { plain, wordsIn } from './rows/entries';
 import { cutFields, type Field, holdsEntries } from './rows/fields';
 import { hasEntries, hasList, kindsOf, ownKindOf } from './rows/line-kinds';
 import { type Parts, partsOf } from './rows/line-parts';
-import { headingsIn, linesIn, withNumbersAsNames } from './rows/lines';
+import { headingsIn, isCommentLine, linesIn, withNumbersAsNames } from './rows/lines';
+import { changesRows, changesVoters, sizesIn, standsForSeveral } from './rows/membership';
 import { isKnownName } from './rows/names';
+import { continuationIn, hasLogInWords } from './rows/partial-logs';
 import { mostLines, splitLines } from './rows/split-lines';
 import { withTableRead } from './rows/tables';
-import { type Column, isDownWord } from './rows/vocabulary';
+import type { Column } from './rows/vocabulary';
 
 /** A log in a pasted text. Its name is empty if it has none. */
 export interface TypedRow {
@@ -21,9 +23,12 @@ export interface TypedRow {
   readonly name: string;
   readonly id: number | null;
   readonly isDown: boolean;
+  readonly isNonVoter: boolean;
   /** False if the line could also be from another kind of file, such as `seed: 3`. */
   readonly isSurelyLog: boolean;
 }
+
+export type TypedLine = Pick<TypedRow, 'line' | 'source'>;
 
 export interface TypedRows {
   readonly rows: readonly TypedRow[];
@@ -32,8 +37,12 @@ export interface TypedRows {
   readonly skipped: readonly string[];
   /** What rows say besides their names, fields and entries. */
   readonly remarks: readonly string[];
-  /** The first line that may or may not be a row, or that is beyond the limit. `expected` is the id of a text. */
-  readonly refused: (Pick<TypedRow, 'line' | 'source'> & { readonly expected: string }) | undefined;
+  /** The numbers of servers that the skipped lines state. */
+  readonly sizes: readonly (TypedLine & { readonly size: number })[];
+  /** The first skipped line that names other voters than the rows. */
+  readonly otherVoters: TypedLine | undefined;
+  /** The first line that has two meanings, or that is beyond the limit. `expected` is the id of a text. */
+  readonly refused: (TypedLine & { readonly expected: string }) | undefined;
 }
 
 /** Reads logs as people copy them from slides, exams, spreadsheets and programs. It keeps wrong entries, for the protocol to refuse. */
@@ -51,19 +60,35 @@ export function readRows(text: string): TypedRows {
   const rows = all.filter(({ kind }) => kind === 'row').map(({ parts }) => parts);
   const [beyond, unclear] = [split[mostLines], all.find(({ kind }) => kind === 'unclear')?.parts];
   const down = downServersIn(lines, rows);
+  const prose = all.flatMap(({ kind, parts }) =>
+    (kind === 'prose' || kind === 'setting') && !isCommentLine(parts.tokens) ? parts : [],
+  );
+  const change = prose.find((parts) => changesRows(parts, rows));
   const hasZxids = /zxid|0x/i.test(text);
   return {
     rows: [...rows, ...down.added].map((parts) => rowOf(parts, hasZxids)),
     headings,
     skipped: all.filter(({ kind }) => kind !== 'row').map(({ parts }) => parts.source.replace(/^#+ /, '')),
-    remarks: rows
-      .flatMap(({ remarks, comment }) => [...remarks, textOf(comment)])
-      .filter((text) => !isDownWord({ text: text.replace(/^\P{L}+/u, '') })),
+    remarks: rows.flatMap(({ remarks, comment }) => [...remarks, textOf(comment)]),
+    sizes: prose.flatMap((parts) => sizesIn(parts).map((size) => ({ line: parts.line, source: parts.source, size }))),
+    otherVoters: prose.find((parts) => changesVoters(parts, rows)),
     refused:
       (beyond && { ...beyond, expected: 'rows.fewerLines' }) ??
       (unclear && { ...unclear, expected: 'rows.rowOrComment' }) ??
-      (down.unclear && { ...down.unclear, expected: 'rows.downInRow' }),
+      (down.unclear && { ...down.unclear, expected: 'rows.downInRow' }) ??
+      (change && { ...change, expected: 'rows.changeInRows' }) ??
+      doubtfulRowIn(rows),
   };
+}
+
+function doubtfulRowIn(rows: readonly Parts[]): TypedRows['refused'] {
+  const [doubtful] = rows.flatMap((row) => {
+    if (standsForSeveral(row)) return { ...row, expected: 'rows.ownLine' };
+    const expected = row.doubt ?? (hasLogInWords(row) ? 'rows.logInEntries' : null);
+    return expected === null ? [] : { ...row, expected };
+  });
+  const continuation = continuationIn(rows);
+  return doubtful ?? (continuation && { ...continuation, expected: 'rows.nameOrOneLine' });
 }
 
 /** The text in the field of one log. It has no name, but it can have labels, as in `epoch=2 zxid=5`. */
@@ -78,7 +103,7 @@ export function logIn(typed: string): Pick<TypedRow, 'source' | 'text' | 'fields
 }
 
 function rowOf(parts: Parts, hasZxids: boolean): TypedRow {
-  const { line, source, name, words, body, fields, id, isDown, colon } = parts;
+  const { line, source, name, words, body, fields, id, isDown, isNonVoter, colon } = parts;
   const text = textOf(body);
   const hasOtherName = name?.kind === 'other' || words.length > 0 || /^"\w+": *[^[{ ]/.test(source);
   const hasLog = hasList(parts) || /^\d+\.\d|^\[/.test(text);
@@ -95,6 +120,7 @@ function rowOf(parts: Parts, hasZxids: boolean): TypedRow {
     name: name?.text ?? textOf(words),
     id,
     isDown,
+    isNonVoter,
     isSurelyLog,
   };
 }
@@ -134,6 +160,8 @@ function withLoneNamesJoined(lines: readonly Parts[]): readonly Parts[] {
       id: above.id,
       fields: [...above.fields, ...fields],
       isDown: isDown || above.isDown,
+      isNonVoter: line.isNonVoter || above.isNonVoter,
+      doubt: line.doubt ?? above.doubt,
     };
   });
 }

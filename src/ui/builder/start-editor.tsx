@@ -60,7 +60,7 @@ export function StartEditor({ offers, answers }: StartEditorProps): JSX.Element 
   const { draft, typed } = drafts;
   const { board } = draft.offer.form;
   const read = useMemo(() => readStart(draft, titles), [draft, titles]);
-  const notes = [...drafts.notes, ...read.notes];
+  const notes = [...new Set([...drafts.notes, ...read.notes].map((note) => t(note)))];
   const ownAnswers = answers[offers.indexOf(draft.offer)];
   const remarks = useMemo(() => remarksOn(read, board?.log, ownAnswers, t), [read, board, ownAnswers, t]);
   const [chosen, choosePane] = useState<(typeof panes)[number]>(typed === null ? 'logs' : 'text');
@@ -121,7 +121,7 @@ export function StartEditor({ offers, answers }: StartEditorProps): JSX.Element 
             {t('builder.build')}
           </Button>
           <p id={remarkId} role="status" data-testid="start-remark">
-            {notes.map((note) => `${t(note)} `).join('')}
+            {notes.map((note) => `${note} `).join('')}
             {warning === undefined ? (
               notes.length === 0 && t(board?.hint ?? 'builder.hint')
             ) : (

@@ -29,6 +29,19 @@ export function add(draft: Draft, group: CardGroup, count = 1): Edit {
   );
 }
 
+/** Sets the numbers of several groups, by their keys. Unlike `add`, it can begin a group that has no card yet. */
+export function withCounts(draft: Draft, counts: Readonly<Record<string, string>>): Edit {
+  const base = { ...changedIn(draft.base, draft.answers, draft.offer.form), ...counts };
+  return withBase(draft, base);
+}
+
+function withBase(draft: Draft, base: Draft['base']): Edit {
+  const changed = withAnswers({ ...draft, base, answers: {} }, {});
+  const read = readSettings(changed);
+  if (read.ok) return { draft: changed, notes: [] };
+  return { draft, notes: [{ id: 'builder.misfit', values: { key: read.problems[0]?.path.join('.') ?? '' } }] };
+}
+
 /** The processes after it move up, and take their cards along. */
 export const remove = (draft: Draft, group: CardGroup, name: string): Edit =>
   regroup(
@@ -46,10 +59,8 @@ function regroup(draft: Draft, group: CardGroup, positions: readonly number[]): 
   const { listKey = '' } = group;
   const list = base[listKey];
   if (Array.isArray(list)) base[listKey] = positions.map((old) => list[old] ?? list.at(-1));
-  const resized = withAnswers({ ...draft, base, answers: {} }, {});
-  const read = readSettings(resized);
-  if (!read.ok)
-    return { draft, notes: [{ id: 'builder.misfit', values: { key: read.problems[0]?.path.join('.') ?? '' } }] };
+  const { draft: resized, notes } = withBase(draft, base);
+  if (notes.length > 0) return { draft, notes };
   const oldKeys = new Map(positions.map((old, i) => [seatKey(group, i), seatKey(group, old)]));
   const before = seatsOf(draft);
   const moves = seatsOf(resized).flatMap((to) =>

@@ -1,9 +1,10 @@
 import type { Sentence } from '../../kernel/describe';
 import type { CardGroup } from '../../kernel/start-board';
 import { shortFound } from '../../scenario/problem';
-import { readRows, type TypedRow, type TypedRows } from '../../text/typed-rows';
+import { isMark } from '../../text/rows/server-marks';
+import { readRows, type TypedLine, type TypedRow, type TypedRows } from '../../text/typed-rows';
 import { type Draft, groupsOf, type Seat, seatsOf } from './draft';
-import { add, type Edit, withCard } from './edits';
+import { add, type Edit, withCard, withCounts } from './edits';
 import { readLogs, skippedNotes } from './read-logs';
 
 export const longestPaste = 100_000;
@@ -26,12 +27,9 @@ export const paste = (draft: Draft, text: string, first: number): Paste =>
  * Puts rows into the logs that they name, or else into those from position `first` on. In a start with empty logs, three or
  * more rows are the whole cluster, and a skipped id is a server that is down. Any other paste only adds servers.
  */
-export function pasteRows(
-  draft: Draft,
-  { rows: typed, headings, skipped, remarks, refused }: TypedRows,
-  first: number,
-): Paste {
-  const log = draft.offer.form.board?.log;
+export function pasteRows(draft: Draft, text: TypedRows, first: number): Paste {
+  const { rows: typed, headings, skipped, remarks, refused } = text;
+  const { log, nonVoters } = draft.offer.form.board ?? {};
   const group = groupsOf(draft).find(({ hasLog }) => hasLog);
   if (log === undefined || group === undefined) return { draft, notes: [] };
   const seats = logSeatsOf(draft);
@@ -48,14 +46,22 @@ export function pasteRows(
   const isCluster = rows.length >= smallestCluster && seats.every(({ texts }) => (texts[log.key] ?? '').trim() === '');
   const positions = positionsOf(rows, isCluster ? 0 : first, group.most + others);
   const size = Math.max(-1, ...positions) + 1;
-  const resized = withSize(draft, group, size, isCluster);
+  const voters = size - rows.filter(({ isNonVoter }) => isNonVoter).length;
+  const setsRoles =
+    nonVoters !== undefined && voters > 0 && voters < size && (isCluster || rows.length >= seats.length);
+  const resized = setsRoles
+    ? withCounts(draft, { [group.key]: String(voters), [nonVoters]: String(size - voters) })
+    : withSize(draft, group, size, isCluster);
   if (resized.notes.length > 0) return resized;
   const placed = logSeatsOf(resized.draft).map((seat, i) => {
     const row = rows[positions.indexOf(i)];
     return { seat, row, isDown: row?.isDown ?? (isCluster && i < size) };
   });
+  const misfit = misfitIn(text, placed, nonVoters);
+  if (misfit !== undefined) return refusedAt(draft, misfit, misfit.expected);
   const filled = placed.reduce((next, { seat, row, isDown }) => {
-    const texts = row === undefined ? seat.texts : { ...seat.texts, ...row.texts, [log.key]: row.words.join(' ') };
+    const texts =
+      row === undefined ? seat.texts : { ...seat.texts, ...row.texts, [log.key]: row.fieldText ?? row.words.join(' ') };
     return withCard(next, seat, { texts, isStopped: seat.isStopped || isDown });
   }, resized.draft);
   return {
@@ -68,12 +74,26 @@ export function pasteRows(
       },
       ...placeNotes(placed, log.key),
       ...read.notes,
-      ...skippedNotes([...skipped, ...read.skipped, ...remarks]),
+      ...skippedNotes([...skipped, ...[...read.skipped, ...remarks].filter((remark) => !isMark(remark))]),
     ],
   };
 }
 
-function refusedAt(draft: Draft, row: Pick<TypedRow, 'line' | 'source'> | undefined, expected: string): Paste {
+/** A line by which the cluster has other servers or voters than it would get. */
+function misfitIn(
+  { sizes, otherVoters }: TypedRows,
+  placed: readonly Placed[],
+  nonVoters: string | undefined,
+): TypedRows['refused'] {
+  const { row } = placed.find(({ seat, row }) => row?.isNonVoter && seat.group?.key !== nonVoters) ?? {};
+  if (row !== undefined) return { ...row, expected: nonVoters === undefined ? 'rows.onlyVoters' : 'rows.votersFirst' };
+  if (otherVoters !== undefined && nonVoters !== undefined) return { ...otherVoters, expected: 'rows.votersInRows' };
+  // A smaller number can count a part of the cluster.
+  const larger = sizes.find(({ size }) => size > placed.length);
+  return larger && { ...larger, expected: 'rows.rowForEach' };
+}
+
+function refusedAt(draft: Draft, row: TypedLine | undefined, expected: string): Paste {
   const values = { line: row?.line ?? 1, found: shortFound(row?.source ?? '') };
   return { draft, notes: [{ id: 'rows.refused', values, parts: { expected: { id: expected, values: {} } } }] };
 }
@@ -119,6 +139,7 @@ function placeNotes(placed: readonly Placed[], logKey: string): readonly Sentenc
   const lists = {
     'rows.renamed': renamed,
     'rows.down': placed.filter(({ isDown }) => isDown).map(({ seat }) => seat.name),
+    'rows.nonVoters': placed.filter(({ row }) => row?.isNonVoter).map(({ seat }) => seat.name),
     'rows.stayEmpty': empty.map(({ seat }) => seat.name),
   };
   return Object.entries(lists).flatMap(([id, names]) =>

@@ -89,7 +89,9 @@ function writeCards(draft: Draft): WrittenStart & Pick<ReadStart, 'seats' | 'not
   );
   const written = board?.write(cards, draft.setup) ?? {};
   const unread = read.ok
-    ? []
+    ? rows.flatMap(({ mistake }, i) =>
+        mistake ? { ...mistake, path: ['disks', bare[i]?.name ?? '', key, mistake.position] } : [],
+      )
     : [
         {
           path: ['disks', bare[read.row]?.name ?? '', key],

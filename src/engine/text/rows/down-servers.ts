@@ -2,11 +2,11 @@ import { type Tokens, textOf, tokensIn, wordList } from '../line-tokens';
 import { isRemark } from './entries';
 import { type Parts, partsOf } from './line-parts';
 import { isCommentLine } from './lines';
-import { type Name, nameAt } from './names';
+import { isColon, type Name, nameAt } from './names';
 import { isDownWord, isRole, isServerWord } from './vocabulary';
 
 const isFailure = wordList(
-  'crash(?:es)? dies? died fails? failed killed unreachable (?:[已经都也]|突然|发生|出现)*(?:宕机|崩溃|挂[了掉]|故障).*',
+  'crash(?:es)? dies? died fails? failed killed unreachable (?:[已经都也]|突然|发生|出现)*(?:宕机|崩溃|挂[了掉]|故障|[下离掉]线|[停关]机).*',
 );
 const isAuxiliary = wordList('is are has have been goes go went gone now then just still both also');
 const isJoint = wordList(', & and 和 与');
@@ -48,9 +48,13 @@ function downNamesIn(typed: Tokens): readonly Name[] {
   const words = textOf(typed.filter((token) => !isRemark(token)));
   const tokens = tokensIn(words.replace(/服务器|节点|机器/g, ' $&'));
   const lastReturn = tokens.some(isNegation) ? -1 : tokens.findLastIndex(isReturn);
+  // `down: S2, S3`
+  const isList = (isDownWord(tokens[0]) || isFailure(tokens[0])) && tokens.slice(1, 3).some(isColon);
   return tokens.flatMap((_, at) => {
     const name = at > lastReturn ? nameAt(tokens, at) : null;
-    return name !== null && name.kind !== 'role' && goesDown(tokens.slice(at + name.length, at + longestClause))
+    return name !== null &&
+      name.kind !== 'role' &&
+      (isList || goesDown(tokens.slice(at + name.length, at + longestClause)))
       ? name
       : [];
   });

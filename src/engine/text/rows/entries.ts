@@ -81,3 +81,16 @@ export function withoutBullets<Log extends { readonly text: string }>(logs: read
 /** Whether these are two or more numbers that go up by one. */
 export const isCounting = (tokens: Tokens): boolean =>
   tokens.length > 1 && tokens.every((token, i) => isWhole(token) && Number(token.text) - i === Number(tokens[0]?.text));
+
+const groupedDigits = /(?:^|[^\w.:,'’])(\d{1,3}(?:[,'’]\d{3})+)(?![\w:]|[.,]\d)/g;
+
+/** Whether a log has a number such as `1,200` or `3万`. Close numbers, as in `99,100`, are a list, and `(1,200)` is a pair. */
+export function hasGroupedDigits(text: string): boolean {
+  if (/\d ?[千万亿]/.test(text)) return true;
+  const outsideLists = text.replace(/[(<⟨[][\d,]*[)>⟩\]]/g, '');
+  return [...outsideLists.matchAll(groupedDigits)].some(([, number = '']) =>
+    number
+      .split(/\D/)
+      .some((group, i, all) => i > 0 && (group.startsWith('0') || Math.abs(Number(group) - Number(all[i - 1])) > 9)),
+  );
+}

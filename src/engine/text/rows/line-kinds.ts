@@ -5,7 +5,7 @@ import { holdsEntries } from './fields';
 import type { Parts } from './line-parts';
 import { columnsIn, isCommentLine } from './lines';
 import { isKnownName, nameAt } from './names';
-import { columnOf, isDownWord } from './vocabulary';
+import { columnOf, isDownWord, isRole } from './vocabulary';
 
 /** An `unclear` line could be a row or not. */
 export type LineKind = 'row' | 'heading' | 'setting' | 'prose' | 'unclear';
@@ -123,18 +123,40 @@ function kindOfSentence(line: Parts, context: Context): LineKind {
   return isList || (colon !== '' && name?.kind === 'role') ? 'unclear' : 'prose';
 }
 
-function kindWithServer(line: Parts, { families, ids }: Context): LineKind {
+function kindWithServer(line: Parts, context: Context): LineKind {
+  const { families, ids } = context;
   const { name, id, body, colon, isDown } = line;
   if (isAmount(body)) return colon === '' ? 'prose' : 'unclear';
   if (id !== null) return Number.isInteger(id) ? 'row' : 'unclear';
+  // In `Follower 1 crashes`, the number belongs to the name of another row.
+  if (
+    colon === '' &&
+    endsInWords(line) &&
+    context.filled.some((other) => other.name?.text === `${name?.text} ${body[0]?.text}`)
+  )
+    return isDown || line.doubt !== null ? 'unclear' : 'prose';
   // `Leader crashed`
   if (isDown) return colon !== '' || body.length > 0 || families.has(familyOf(line)) ? 'row' : 'prose';
   if (body.length === 0) {
     if (name?.kind === 'server' && name.length === 1) return 'prose';
-    return families.has(familyOf(line)) ? 'row' : 'unclear';
+    const isOnlyRole = isRole({ text: name?.text.split(' ').at(-1) ?? '' });
+    return (isOnlyRole ? kindOfLoneRole(line, context) : null) ?? (families.has(familyOf(line)) ? 'row' : 'unclear');
   }
   // Next to S1 and S2, `leader: 2` can also say who leads.
   return body.length === 1 && ids.has(1) && ids.has(Number(body[0]?.text)) ? 'unclear' : 'row';
+}
+
+/** A role without entries can be the title of the rows below it. Null if it is a server with an empty log. */
+function kindOfLoneRole({ line, name, tokens, colon }: Parts, { filled }: Context): LineKind | null {
+  const role = name?.text.toLowerCase() ?? '';
+  const nameOf = (other: Parts): string => other.name?.text.toLowerCase() ?? '';
+  const below = filled.filter((other) => other.line > line);
+  const words = tokens.slice(name?.length).filter(({ kind }) => kind === 'word');
+  const isTitle = words.length > 0 && below.some((other) => nameOf(other).startsWith(role));
+  const isLikeRows = filled.some((other) => other.tokens[1]?.text === tokens[1]?.text);
+  if (!isLikeRows && (isTitle || words.some(({ text }) => /^logs$/i.test(text)))) return 'prose';
+  const hasTwinAbove = filled.some((other) => other.line < line && nameOf(other) === role);
+  return hasTwinAbove || (below.length === 0 && colon !== '') ? null : 'unclear';
 }
 
 function kindWithoutName(line: Parts, context: Context): LineKind {

@@ -3,14 +3,14 @@ import { gap, isBar, isEmptyEntry, isEntry, isRemark, isSquare } from './entries
 import { cutFields, type Field, holdsEntries } from './fields';
 import type { Line } from './lines';
 import { isColon, isKnownName, type Name, nameAt } from './names';
-import { isDownWord, isFiller } from './vocabulary';
+import { marksIn, nonVoter, type ServerMarks } from './server-marks';
+import { isDownWord, isFiller, isRole } from './vocabulary';
 
 /** A line, cut as if it were a row: `name words (remark): body`, with fields anywhere. */
-export interface Parts extends Line, Head {
+export interface Parts extends Line, Head, ServerMarks {
   readonly name: Name | null;
   readonly id: number | null;
   readonly fields: readonly Field[];
-  readonly isDown: boolean;
 }
 
 interface Head {
@@ -32,11 +32,17 @@ export function partsOf(line: Line): Parts {
   const myid = fields.find(({ column }) => column === 'myid')?.value.replace(/[()"]/g, '');
   const alias = nameAt(afterName);
   const id = myid === undefined ? (name?.id ?? (alias?.kind === 'server' ? alias.id : null)) : Number(myid);
-  const parts = { ...line, ...head, name, id, fields, isDown: saysDown([...afterName, ...line.comment]) };
+  const marks = marksIn([...afterName, ...line.comment]);
+  const isNonVoter = marks.isNonVoter || nonVoter.test(name?.text.replace(/[\d_]/g, ' ') ?? '');
+  const parts = { ...line, ...head, ...marks, name, id, fields, isNonVoter };
   const labelled = fields.filter(({ column }) => holdsEntries(column));
   // Without a log, the words of `S1 is the leader` are a sentence.
   if (labelled.length === 0)
-    return head.body.length === 0 && head.colon === '' && rest.some(isSentenceWord) ? { ...parts, words: rest } : parts;
+    return head.body.length === 0 &&
+      (head.colon === '' || (rest.some(isRole) && !marks.isDown)) &&
+      rest.some(isSentenceWord)
+      ? { ...parts, words: rest }
+      : parts;
   const body = tokensIn(labelled.map(({ value }) => value).join(' '));
   // With entries both before and after a label, the protocol gets both, and refuses the label.
   if (isEntry(head.body[0])) return { ...parts, fields: [], body: cutHead(afterName, name).body };
@@ -81,13 +87,3 @@ const withGaps = (tokens: Tokens): Tokens =>
       : isSign(token, ',') && isSign(tokens[i - 1], ',');
     return isEmptyCell || (isSquare(token) && token.inner.length === 0) ? tokensIn(` ${gap} |`) : token;
   });
-
-/** The word must stand alone. In `may be down` it is prose, and in `3:down` or `(3, down)` a value. */
-function saysDown(tokens: Tokens, isInGroup = false): boolean {
-  return tokens.some((token, i) => {
-    if (!isDownWord(token)) return saysDown(token.inner, true);
-    const [before, next] = [tokens[i - 1], tokens[i + 1]];
-    const isValue = tokens[i - 2]?.kind === 'number' && (isSign(before, ':') || (isInGroup && i === 2));
-    return !isValue && before?.kind !== 'word' && (next === undefined || next.kind === 'sign');
-  });
-}

@@ -25,6 +25,8 @@ export interface Line {
   readonly comment: Tokens;
   /** Set if its place in a table decides what it is. */
   readonly kind?: 'heading' | 'unclear';
+  /** Its cells are about one server, whatever names they contain. */
+  readonly isTableRow?: true;
 }
 
 /** The lines as tokens, without fences and lines that only draw something. */

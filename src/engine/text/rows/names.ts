@@ -66,7 +66,8 @@ function wordName(word: Token, tokens: Tokens): Name | null {
   const isLabel = isFiller(word) || (column !== null && column !== 'name');
   if (isLabel && kind !== 'role' && !(column === 'log' && length > 1)) return null;
   // Followers are numbered without their leader, so their numbers are no ids.
-  const id = digits === undefined || /^(?:[ft]|row|follower|.随者)$/i.test(stem) ? null : Number(digits);
+  const id =
+    digits === undefined || /^(?:[ft]|row|follower|observer|.随者|观察者)$/i.test(stem) ? null : Number(digits);
   return { kind, text, family: kind === 'numbered' ? stem.toLowerCase() : kind, id, length };
 }
 

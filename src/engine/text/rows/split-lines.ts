@@ -1,6 +1,6 @@
 import { isSign, splitAt, type Token, type Tokens, textOf, tokensIn } from '../line-tokens';
 import { isEmptyEntry, isEntry, isRemark, isSquare } from './entries';
-import { hasIdField, startsField } from './fields';
+import { cutFields, hasIdField, holdsEntries, startsField } from './fields';
 import { columnsIn, isCommentLine, type Line, withoutMarks } from './lines';
 import { isColon, isKnownName, type Name, nameAt } from './names';
 import { type Column, isDownWord, isFiller } from './vocabulary';
@@ -18,8 +18,9 @@ export function splitLines(lines: readonly Line[], headings: readonly (readonly 
     const parts = itemsOfList(line.tokens, hasOneList)
       .map((tokens) => withoutMarks(tokens.filter(({ inner }) => columnsIn(inner) === null)))
       .flatMap(forEachName)
-      .flatMap(splitAtNames)
-      .flatMap((tokens) => splitAtVotes(tokens, hasVotes))
+      .flatMap((tokens) =>
+        line.isTableRow ? [tokens] : splitAtNames(tokens).flatMap((part) => splitAtVotes(part, hasVotes)),
+      )
       .map(withoutMarks);
     count += parts.length;
     return parts.map((tokens, i) => ({
@@ -68,11 +69,22 @@ function splitAtNames(tokens: Tokens): readonly Tokens[] {
     hasLog ||= tokens[at - 1]?.kind === 'group' || isEntry(tokens[at - 1]) || isColon(tokens[at - 1]);
     // In `S1 leader: 1`, both words are one name.
     if (name === null || (!hasLog && isKnownName(first)) || !startsRow(tokens, at, name, first)) continue;
+    if (name.kind === 'role' && awaitsLog(tokens.slice(starts.at(-1), at), tokens[at])) continue;
     starts.push(at);
     [first, hasLog] = [name, false];
     at += name.length - 1;
   }
   return starts.map((start, i) => tokens.slice(start, starts[i + 1]));
+}
+
+const longestHead = 24;
+
+/** In `myid=1 leader: 8` and `alpha (leader): 1 1`, the role belongs to the server before it. */
+function awaitsLog(head: Tokens, role: Token | undefined): boolean {
+  if (head.length > longestHead) return false;
+  const { fields, rest } = cutFields(head);
+  if (rest.some(isEntry) || fields.some(({ column }) => holdsEntries(column))) return false;
+  return fields.some(({ column }) => column === 'myid') || (role?.kind === 'group' && rest.length === 1);
 }
 
 function startsRow(tokens: Tokens, at: number, name: Name, first: Name | null): boolean {

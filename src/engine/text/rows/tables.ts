@@ -1,8 +1,9 @@
 import { cutAt, isSign, isWhole, splitAt, type Token, type Tokens, textOf, tokensIn } from '../line-tokens';
-import { isBar, isCounting, isEmptyEntry, isEntry } from './entries';
+import { gap, isBar, isCounting, isEmptyEntry, isEntry } from './entries';
 import { holdsEntries } from './fields';
 import { type Line, withoutMarks } from './lines';
 import { isColon, nameAt } from './names';
+import { isFlag } from './server-marks';
 import { type Column, columnOf, isDownWord } from './vocabulary';
 
 type Cells = readonly Tokens[];
@@ -18,7 +19,11 @@ export function withTableRead(lines: readonly Line[]): readonly Line[] {
     if (length < 2 || length > most) continue;
     const body = lines.slice(top + 1);
     if (!body.slice(0, 3).some(({ source }) => /\d/.test(source))) continue;
-    const rows = serverColumns(header, body) ?? indexColumns(header, body) ?? namedColumns(header, body);
+    const rows =
+      serverColumns(header, body) ??
+      indexColumns(header, body) ??
+      mixedColumns(header, body) ??
+      namedColumns(header, body);
     if (rows !== null) return [...lines.slice(0, top), { ...header, kind: 'heading' }, ...rows];
   }
   return lines;
@@ -65,10 +70,12 @@ function serverColumns(header: Line, body: readonly Line[]): readonly Line[] | n
   const grid = body.filter(isInTable).map((line) => cellsOf(line));
   if (grid[0]?.length !== names.length + 1) return null;
   const columns: Columns = [kind === 'myid' ? kind : 'name', ...grid.map(([first]) => columnIn(first))];
-  const rows = names.map((name, i) => {
+  const rows = names.map((name, i): Line => {
     const cells = [name, ...grid.map((row) => row[i + 1] ?? [])];
     const source = cells.map(textOf).join('\t');
-    return { ...header, source, tokens: columns.some(holdsEntries) ? rowOf(cells, columns) : tokensIn(source) };
+    if (!columns.some(holdsEntries)) return { ...header, source, tokens: tokensIn(source) };
+    const labels = [corner, ...grid.map(([first = []]) => first)];
+    return { ...header, source, tokens: rowOf(cells, columns, labels), isTableRow: true };
   });
   // Spaces do not say which cell of a short line is empty.
   const short = body.filter((line) => !hasBars(line) && isInTable(line) && cellsOf(line).length <= names.length);
@@ -88,6 +95,30 @@ function indexColumns(header: Line, body: readonly Line[]): readonly Line[] | nu
   });
 }
 
+/** `server | role | 1 | 2 | 3`: the cells below the indexes are the log. */
+function mixedColumns(header: Line, body: readonly Line[]): readonly Line[] | null {
+  const heads = cellsOf(header);
+  const isIndex = (_: Tokens, i: number): boolean => isWhole(heads[i]?.[0]);
+  const others = (cells: Cells): Cells => cells.filter((cell, i) => !isIndex(cell, i));
+  const [indexes, labels] = [heads.filter(isIndex).flat(), others(heads)];
+  const columns = labels.map(columnIn);
+  const hasServers = columns[0] === 'name' || columns[0] === 'myid';
+  if (!hasBars(header) || !hasServers || labels.length < 2 || columns.some(holdsEntries)) return null;
+  if (indexes[0]?.text !== '1' || !isCounting(indexes)) return null;
+  return body.map((line) => {
+    if (!hasBars(line)) return line;
+    const cells = cellsOf(line);
+    if (others(cells).length !== labels.length) return unclear(line);
+    const log = tokensIn(
+      cells
+        .filter(isIndex)
+        .map((cell) => textOf(cell) || gap)
+        .join(' '),
+    );
+    return { ...line, tokens: rowOf([...others(cells), log], [...columns, 'log'], labels), isTableRow: true };
+  });
+}
+
 /** `server | myid | zxid`. */
 function namedColumns(header: Line, body: readonly Line[]): readonly Line[] | null {
   const cells = cellsOf(header);
@@ -101,7 +132,10 @@ function namedColumns(header: Line, body: readonly Line[]): readonly Line[] | nu
   if (!hasBars(header) && isTitle(columns, [...rows.values()])) return null;
   return body.map((line) => {
     const row = rows.get(line);
-    if (row) return namesServer(row, columns) ? { ...line, tokens: rowOf(row, columns) } : unclear(line);
+    if (row)
+      return namesServer(row, columns)
+        ? { ...line, tokens: rowOf(row, columns, cells), isTableRow: true }
+        : unclear(line);
     return row === null && columns.some(isNumeric) ? unclear(line) : line;
   });
 }
@@ -149,7 +183,7 @@ function hasValues(cells: Cells, columns: Columns): boolean {
 }
 
 /** The tokens of `name (myid=1) (epoch=2): log`. */
-function rowOf(cells: Cells, columns: Columns): Tokens {
+function rowOf(cells: Cells, columns: Columns, labels: Cells): Tokens {
   const log = columns.findIndex(holdsEntries);
   const name = columns.includes('name')
     ? columns.indexOf('name')
@@ -158,6 +192,8 @@ function rowOf(cells: Cells, columns: Columns): Tokens {
       : -1;
   const others = cells.map(textOf).flatMap((text, i) => {
     if (i === log || i === name || text === '') return [];
+    const heading = textOf(labels[i] ?? []).replace(/[ ?]/g, '');
+    if (isFlag(heading)) return `(${heading}=${text})`;
     return isNumeric(columns[i] ?? null) && isEntry(cells[i]?.[0]) ? `(${columns[i]}=${text})` : `(${text})`;
   });
   const label = columns[log] !== 'log' && isEntry(cells[log]?.[0]) ? 'zxid=' : '';

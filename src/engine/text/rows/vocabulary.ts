@@ -2,7 +2,7 @@ import { wordList } from '../line-tokens';
 
 const servers =
   'server node peer replica member host(?:name)? machine acceptor zk 服务器? 节点 机器 主机名? 副本 接受者';
-const roles = 'leader follower candidate 领导[者人] 跟随者 追随者 候选[者人]';
+const roles = 'leader follower candidate observer 观察者 领导[者人] 跟随者 追随者 候选[者人]';
 
 export const isServerWord = wordList(servers);
 export const isRole = wordList(roles.replace(/\S+/g, '[新旧原]?$&'));
@@ -10,7 +10,7 @@ export const isNothing = wordList('-+ _+ ∅ ⊥ empty none nothing null nil 空
 export const isDownWord = wordList('down crashed dead offline stopped 已?宕机 已?崩溃 挂了 故障');
 
 /** Words between a name and its log that change nothing, as in `S1 has the log`. */
-export const isFiller = wordList(`${roles} observer looking following leading
+export const isFiller = wordList(`${roles} observing looking following leading
   ['’]s the old new its has have had holds is was with and for in of last latest current logs? entries terms votes? accepted
   (?:的|为|是|有|最新|最后|日志|投票|选票|已?接受了?)+`);
 

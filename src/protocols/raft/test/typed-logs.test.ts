@@ -32,7 +32,6 @@ describe('pasted logs of Raft', () => {
     ['1.1 1.2 4.3\n1.1 2.2\n1.1', '“1.2” means index 2, term 1'],
     ['7,1 8,1 9,4\n7,1 8,2\n7,1', 'Index 7 becomes index 1'],
     ['1:x 1:y 4:z\n1:x 2:w\n1:x', '“1:x” means term 1 and a command'],
-    ['1:x 1:y 4:z\n1:x 2:w\n1:q', 'another command than “1:x”'],
     ['S1: [1: set x=3, 1: y <- 2, 4: z]\nS2: 1(set x=3) 2(y=1)\nS3: (1, set x=3)', 'and a command'],
     ['S1: [T1, T1, T4]\nS2: t1 t2\nS3: [{term: 1, index: 1}]', 'index 1, term 1'],
     ['| Server | Term | Log |\n|--|--|--|\n| 1 | 4 | 1,1,4 |\n| 2 | 4 | 1,2 |\n| 3 | 1 | 1 |', 'Skipped'],

@@ -7,7 +7,10 @@ import type { Proposal } from '../../model/state';
 export const notationFor = (slots: number): LogNotation => ({
   name: 'rows.asProposals',
   fit(typed) {
-    if (!typed.some(({ source }) => /^\W*(?:acceptor|接受者)|(?:accepted|promised)[ :=(]+\d/i.test(source))) return 0;
+    if (
+      !typed.some(({ source }) => /(?:^\W*|[|,\t] ?)(?:acceptor|接受者)|(?:accepted|promised)[ :=(]+\d/i.test(source))
+    )
+      return 0;
     const hasSlots = typed.some((log) => entriesIn(logOf(log).words).length > 1);
     return hasSlots === slots > 1 ? 3 : 0;
   },

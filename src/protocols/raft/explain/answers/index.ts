@@ -9,5 +9,5 @@ export const answers: Answers<Raft> = {
   noFacts: { canWin: [], keptThrough: 0, afterRestart: [] },
   impossible,
   origin,
-  refusals: ['raft.scenario.termFalls', 'raft.scenario.termOfLog', 'raft.scenario.hole'],
+  refusals: ['raft.scenario.termFalls', 'raft.scenario.termOfLog', 'raft.scenario.hole', 'rows.oneCommand'],
 };

@@ -25,6 +25,7 @@ const group = (key: keyof typeof most, names: readonly string[]): CardGroup => (
 export const board: StartBoard = boardOf<Raft>({
   hint: 'raft.board.hint',
   log: { key: 'log', label: 'builder.index', example: '1 1 1 4 4', most: maxLog, notation, entriesOf: (rows) => rows },
+  nonVoters: 'learners',
   shortcuts: [{ label: 'raft.board.oneEntry', key: 'config.batch', on: '1', off: String(defaults.batch) }],
   groups(setup) {
     const { voters, learners } = setup.config.members;

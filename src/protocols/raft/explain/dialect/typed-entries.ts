@@ -20,7 +20,10 @@ function normalized(text: string): string {
     .replace(/->/g, '→')
     .replace(/[[{<⟨]/g, '(')
     .replace(/[\]}>⟩]/g, ')');
-  const tight = round.replace(/["']/g, '').replace(/ ?([:=←→]) ?/g, '$1');
+  const tight = round
+    .replace(/([\d:,] ?\p{L})'/gu, '$1′')
+    .replace(/["']/g, '')
+    .replace(/ ?([:=←→]) ?/g, '$1');
   return /^[\s|]*(?:\d+,\d+[\s|]+)+\d+,\d+[\s|-]*$/.test(tight) ? tight.replace(/\d+,\d+/g, '($&)') : tight;
 }
 

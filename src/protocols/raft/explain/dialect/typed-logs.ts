@@ -1,6 +1,7 @@
 import type { Sentence } from '../../../../engine/kernel/describe';
 import type { Headings, LogNotation, ReadLogs, TypedLog } from '../../../../engine/kernel/start-board';
-import { cutRemarks, gap, withoutBullets, wordsIn } from '../../../../engine/text/rows/entries';
+import { cutRemarks, gap, hasGroupedDigits, withoutBullets, wordsIn } from '../../../../engine/text/rows/entries';
+import { withCommandsCompared, withWholeCommands } from './typed-commands';
 import { entriesIn, hasTuples, type TypedEntry } from './typed-entries';
 
 type Logs = readonly (readonly TypedEntry[])[];
@@ -15,10 +16,10 @@ const lacksTerms = ({ text, fields }: TypedLog): boolean =>
     : /^[[(]*(?:set )?(?![ti])[a-z] ?=/i.test(text);
 
 function read(typed: readonly TypedLog[], headings: Headings): ReadLogs {
-  const rows = withoutBullets(typed).map(({ text, fields }) => ({ ...cutRemarks(text), fields }));
+  const rows = withWholeCommands(withoutBullets(typed).map(({ text }) => text)).map(cutRemarks);
   const texts = rows.map(({ log }) => log);
-  const skipped = rows.flatMap(({ fields, remarks }) => [
-    ...fields.flatMap(({ column, text }) => (column === 'log' || column === 'myid' ? [] : text)),
+  const skipped = rows.flatMap(({ remarks }, i) => [
+    ...(typed[i]?.fields ?? []).flatMap(({ column, text }) => (column === 'log' || column === 'myid' ? [] : text)),
     ...remarks,
   ]);
   const legend = legendIn(headings);
@@ -31,10 +32,15 @@ function read(typed: readonly TypedLog[], headings: Headings): ReadLogs {
   const withoutLog = typed.findIndex(lacksTerms);
   if (withoutLog !== -1) return refuse(withoutLog, 'rows.wholeLog');
   if (!logs.flat().some(({ numbers, isBare }) => numbers.length > 0 && !isBare)) {
+    const grouped = texts.findIndex(hasGroupedDigits);
+    if (grouped !== -1) return refuse(grouped, 'rows.plainNumber');
     const words = texts.map(wordsIn);
     const areTwo = words.every(({ length }) => length === 2);
     if (areTwo && legend !== null) return refuse(0, 'rows.wholeLog');
-    const notes = areTwo && texts[0]?.startsWith('(') ? [{ id: 'rows.twoTerms', values: { found: texts[0] } }] : [];
+    const notes =
+      areTwo && texts[0]?.startsWith('(')
+        ? [{ id: 'rows.twoTerms', values: { found: texts[0] } }]
+        : countingNotes(logs);
     return { ok: true, logs: words.map((each) => ({ words: each })), notes, skipped };
   }
   const withHole = logs.findIndex((log) => log.some(({ found }) => found === gap || found === '_'));
@@ -50,11 +56,11 @@ function read(typed: readonly TypedLog[], headings: Headings): ReadLogs {
   const indexAt = pairs.flat().some(({ isLabelled }) => isLabelled) ? 0 : (legend ?? indexColumnOf(pairs));
   const uncounted = firstUncounted(pairs, indexAt);
   if (uncounted < logs.length) return refuse(uncounted, 'rows.countingIndexes');
-  const terms = logs.map((log) => log.map(({ numbers }) => String(numbers[numbers.length === 2 ? 1 - indexAt : 0])));
+  const termOf = ({ numbers }: TypedEntry): string => String(numbers[numbers.length === 2 ? 1 - indexAt : 0]);
   return {
     ok: true,
-    logs: terms.map((words) => ({ words })),
-    notes: [...pairNotes(pairs, indexAt), ...commandNotes(logs, terms)],
+    logs: withCommandsCompared(logs.map((log) => log.map((entry) => ({ ...entry, term: termOf(entry) })))),
+    notes: [...pairNotes(pairs, indexAt), ...commandNotes(logs), ...countingNotes(logs)],
     skipped,
   };
 }
@@ -100,16 +106,15 @@ function pairNotes(pairs: Logs, indexAt: number): readonly Sentence[] {
   ];
 }
 
-/** A start has only terms, so entries that differ in nothing but their commands become equal. */
-function commandNotes(logs: Logs, terms: readonly (readonly string[])[]): readonly Sentence[] {
-  const entries = logs
-    .flatMap((log, row) => log.map((entry, i) => ({ ...entry, place: `${i} ${terms[row]?.[i]}` })))
-    .filter(({ command }) => command !== '');
-  const commands = new Map(entries.map(({ place, command }) => [place, command]));
-  const rival = entries.find(({ place, command }) => commands.get(place) !== command);
-  const example = entries.findLast(({ numbers }) => numbers.length === 1);
-  return [
-    ...(example ? [{ id: 'rows.command', values: { found: example.found, term: String(example.numbers[0]) } }] : []),
-    ...(rival ? [{ id: 'rows.otherCommand', values: { found: rival.found } }] : []),
-  ];
+function commandNotes(logs: Logs): readonly Sentence[] {
+  const example = logs.flat().findLast(({ command, numbers }) => command !== '' && numbers.length === 1);
+  return example ? [{ id: 'rows.command', values: { found: example.found, term: String(example.numbers[0]) } }] : [];
+}
+
+/** Numbers that count 1, 2, 3 in every log are terms, but their author has probably meant indexes. */
+function countingNotes(logs: Logs): readonly Sentence[] {
+  const counts = ({ numbers, isLabelled }: TypedEntry, i: number): boolean =>
+    !isLabelled && numbers.length === 1 && numbers[0] === i + 1;
+  const areEnough = logs.some(({ length }) => length > 2) && logs.filter(({ length }) => length > 0).length > 1;
+  return areEnough && logs.every((log) => log.every(counts)) ? [{ id: 'rows.notIndexes', values: {} }] : [];
 }

@@ -22,6 +22,7 @@ const fields: readonly CardField[] = [
 export const board: StartBoard = boardOf<ZooKeeper>({
   hint: 'zookeeper.board.hint',
   log: { key: 'log', label: 'builder.index', example: '1.1 1.2 2.1', most: maxLog, notation, entriesOf },
+  nonVoters: 'observers',
   groups: ({ config: { voters, observers } }) => [
     { ...group('servers', voters), least: 1, most: maxServers - observers.length },
     { ...group('observers', observers), least: 0, most: maxServers - voters.length },

@@ -1,7 +1,7 @@
 import type { Sentence } from '../../../../engine/kernel/describe';
 import type { Headings, LogNotation, ReadLog, ReadLogs, TypedLog } from '../../../../engine/kernel/start-board';
 import { cutAt, flat, textOf, tokensIn } from '../../../../engine/text/line-tokens';
-import { cutRemarks, isEntry, withoutBullets, wordsIn } from '../../../../engine/text/rows/entries';
+import { cutRemarks, hasGroupedDigits, isEntry, withoutBullets, wordsIn } from '../../../../engine/text/rows/entries';
 import { lastCounter, parseZxid, shortZxid } from '../../model/zxid';
 
 /** Zxids in any base, as pairs of epoch and counter, or in votes. */
@@ -39,6 +39,11 @@ function read(logs: readonly TypedLog[], headings: Headings): ReadLogs {
   const typed = withoutBullets(logs);
   const shared = typed.findIndex(hasSecondServer);
   if (shared !== -1) return { ok: false, row: shared, expected: 'rows.ownLine' };
+  const grouped = typed.findIndex(hasLargeNumber);
+  if (grouped !== -1) return { ok: false, row: grouped, expected: 'rows.plainNumber' };
+  // ZooKeeper calls both followers and observers learners.
+  const learner = typed.findIndex(({ source }) => /\blearner|学习者/i.test(source) && !/observer|观察者/i.test(source));
+  if (learner !== -1) return { ok: false, row: learner, expected: 'rows.voterOrNot' };
   const order = voteOrderOf(typed, headings);
   const unclear = order === null ? typed.findIndex((log) => looksLikeVote(log, headings)) : -1;
   if (unclear !== -1) return { ok: false, row: unclear, expected: 'rows.voteOrder' };
@@ -60,6 +65,11 @@ function read(logs: readonly TypedLog[], headings: Headings): ReadLogs {
     skipped: rows.flatMap(({ skipped }) => skipped),
   };
 }
+
+/** After the label `zxid`, a space can group digits too, and so can a comma that has split a cell. */
+const hasLargeNumber = (log: TypedLog): boolean =>
+  hasGroupedDigits(cutRemarks(log.text).log) ||
+  valuesOf(log, 'zxid', 'counter').some((value) => hasGroupedDigits(value.replace(/(\d)[ |](?=\d)/g, '$1,')));
 
 const logOf = ({ words, epoch, id }: Row): ReadLog => ({
   words: words.map((word) => zxidIn(word, epoch)),
