@@ -5,6 +5,7 @@ import type { Script } from '../engine/scenario/script';
 import { nameOf } from '../engine/scenario/transcript';
 import type { Answer } from './answer';
 import type { Request } from './arguments';
+import { earlyEndNote } from './early-end-note';
 import { impossibleNotes } from './impossible-notes';
 import { loadScript } from './load-script';
 import { mendedNote } from './mended-note';
@@ -34,6 +35,7 @@ export async function run({ file, seed, ...showing }: Extract<Request, { readonl
     ...(source.source.text.trim() === '' ? [words('cli.fileEmpty', { file })] : []),
     ...(await impossibleNotes(script, words)),
     ...mendedNote(file, { trace: performance.trace, entry: script.entry }, words),
+    ...(showing.format === 'story' || showing.format === 'transcript' ? earlyEndNote(performance, words) : []),
     ...missingStepsNote(showing, performance.trace),
   ];
   const status = errors.length > 0 ? 1 : 0;

@@ -19,6 +19,8 @@ export interface ProtocolEntry<P extends ProtocolTypes = ProtocolTypes> {
   readonly dialect: Dialect<P>;
   /** Without it, the page has no − and + for the size of the cluster. */
   readonly sizing?: Sizing<P>;
+  /** What a scenario can write instead of the id, such as the name of its tab. */
+  readonly aliases?: readonly string[];
   /** A scenario of that protocol runs with this entry if its front matter has the key. */
   readonly replaces?: { readonly protocol: string; readonly ifKey: string };
   /** The entry of that protocol. */

@@ -1,9 +1,10 @@
 import type { Portrait, Sentence } from '../kernel/describe';
 import type { ProtocolEntry } from '../kernel/entry';
 import type { ProtocolTypes } from '../kernel/protocol';
+import { entryNamed } from '../scenario/entry-named';
 import { notesIn, perform } from '../scenario/play';
 import type { Diagnostic } from '../scenario/problem';
-import { protocolId, type ReadScript, readParts, type Script } from '../scenario/script';
+import { type ReadScript, readParts, type Script } from '../scenario/script';
 import type { AnyTrace } from './any-trace';
 import type { Note } from './made-run';
 import type { CommandProblem } from './notice';
@@ -64,7 +65,7 @@ export function protocolOf(
 
 /** The text id of its group, such as `zookeeper.group.election`. */
 export function groupOf({ parts: { fields } }: ScenarioSource, { entries }: Pick<Registry, 'entries'>): string {
-  const entry = entries.find(({ protocol }) => protocol.id === protocolId(String(fields.protocol))) ?? entries[0];
+  const entry = entryNamed(entries, String(fields.protocol)) ?? entries[0];
   return `${entry?.portrait.catalogue ?? ''}.group.${fields.group}`;
 }
 

@@ -1,4 +1,4 @@
-import { type Dialect, expectedSentence } from '../kernel/dialect';
+import { commonKeys, type Dialect, expectedSentence } from '../kernel/dialect';
 import type { ProtocolEntry } from '../kernel/entry';
 import { runLimits } from '../kernel/limits';
 import { ownValue } from '../kernel/own-value';
@@ -118,13 +118,28 @@ function takeBody<P extends ProtocolTypes>(reader: Reader<P>, cursor: Cursor): C
 }
 
 /** What a line can begin with. If the line is a request, only the process is missing. */
-function expectedFirst<P extends ProtocolTypes>({ entry, setup }: Reader<P>, cursor: Cursor): string {
+function expectedFirst<P extends ProtocolTypes>({ entry, setup, names }: Reader<P>, cursor: Cursor): string {
   const words = cursor.rest().map(({ text }) => text);
   const name = setup.processes[0]?.name;
   const { requests, readRequest }: Dialect<P> = entry.dialect;
   if (readRequest(words, setup).ok) return `scenario.whoFirst ${name} ${words.join(' ')}`;
+  const example = exampleFor(words, entry.dialect);
+  if (example !== undefined) return `scenario.whoFirst ${name} ${example}`;
+  const [, key = '', sign] = /^([\p{L}\d-]+) ?([:：=])?/u.exec(words.slice(0, 2).join(' ').toLowerCase()) ?? [];
+  // A count such as `servers 3` is a setting even without its colon.
+  const isKey = commonKeys.includes(key) || /^\p{L}+s \d+$/u.test(words.join(' '));
+  if (isKey || (sign !== undefined && !names.has(key) && !verbNames.includes(key))) return 'scenario.settingsOnTop';
   const requestNames = new Set(requests.map(({ form }) => form.split(' ')[0]));
   return `scenario.verb ${[...verbNames, `${name} ${[...requestNames].join('|')}`].join(', ')}`;
+}
+
+/** A correct request with the verb of these words. */
+function exampleFor<P extends ProtocolTypes>(
+  [first = '']: readonly string[],
+  { requests }: Dialect<P>,
+): string | undefined {
+  const [verb] = first.toLowerCase().split('(', 1);
+  return requests.find(({ form }) => form.split(' ')[0]?.toLowerCase() === verb)?.example;
 }
 
 const verbNames: readonly string[] = [...new Set(verbs.map(({ form }) => form.split(' ')[0] ?? '')), 'expect'].sort();
@@ -320,17 +335,21 @@ function takeRequest<P extends ProtocolTypes>(
   who: Who,
 ): CommandBody<P> | null {
   cursor.skip();
-  const words = cursor.rest();
+  const words = cursor.rest().map(({ text }) => text);
   const dialect: Dialect<P> = entry.dialect;
-  const request = dialect.readRequest(
-    words.map(({ text }) => text),
-    setup,
-  );
-  if (!request.ok)
-    return cursor.fail(
-      words.length === 0 ? `scenario.request ${dialect.requests.map(({ form }) => form).join(', ')}` : request.expected,
-      request.word,
+  const request = dialect.readRequest(words, setup);
+  if (!request.ok) {
+    if (words.length === 0)
+      return cursor.fail(`scenario.request ${dialect.requests.map(({ form }) => form).join(', ')}`, request.word);
+    // In `set x=1` and `set x = 1`, the mistake is the sign, and not the word that is missing or left over.
+    const sign = words.findIndex((word) =>
+      (request.word < words.length ? /^(?::?=|＝)$|^[a-z]+\(/ : /[=＝]/).test(word),
     );
+    const example = sign === -1 || sign > request.word ? undefined : exampleFor(words, dialect);
+    return example === undefined
+      ? cursor.fail(request.expected, request.word)
+      : cursor.fail(`scenario.requestLike ${example}`, sign);
+  }
   cursor.skip(words.length);
   return { verb: 'request', who, request: request.value };
 }

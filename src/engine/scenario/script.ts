@@ -7,6 +7,7 @@ import type { Trace } from '../kernel/trace';
 import type { Setup } from '../kernel/world';
 import { meantAscii } from '../text/typed-signs';
 import type { Command, Texts } from './command';
+import { entryNamed } from './entry-named';
 import type { Locate, Parts } from './parts';
 import type { Diagnostic } from './problem';
 import { type Reader, type ReadLine, readerFor, readLine } from './read-command';
@@ -46,7 +47,10 @@ export function readParts<P extends ProtocolTypes>(
 ): ReadScript<P> {
   const { parts } = source;
   const header = readHeader(parts.fields);
-  const named = (header.protocol && protocolId(header.protocol)) ?? entries[0]?.protocol.id;
+  const named =
+    header.protocol === null
+      ? entries[0]?.protocol.id
+      : (entryNamed(entries, header.protocol)?.protocol.id ?? header.protocol);
   const entry =
     entries.find(
       ({ replaces }) => replaces !== undefined && replaces.protocol === named && replaces.ifKey in parts.fields,
@@ -71,9 +75,6 @@ export function readParts<P extends ProtocolTypes>(
   const onEngine = atRevision(entry.protocol, setup.value, header.revision);
   return { ok: true, script: { file: source.file, ...texts, entry, setup: onEngine, commands } };
 }
-
-/** Case does not matter: `ZooKeeper` and `Multi Paxos` are fine. */
-export const protocolId = (name: string): string => meantAscii(name).toLowerCase().replace(/[ _]/g, '-');
 
 const readLines = <P extends ProtocolTypes>(
   { file, parts: { lines, firstLine } }: CutSource,

@@ -17,6 +17,7 @@ const annotator = async (): Promise<Annotator<AtomicCommit>> => (await import('.
 
 export const twoPhaseEntry: ProtocolEntry<AtomicCommit> = {
   protocol: twoPhaseCommit,
+  aliases: ['2PC', '2-phase commit', 'two-phase', '两阶段提交', '二阶段提交'],
   ...teller,
   annotator,
   dialect: withCode(twoPhaseDialect, twoPhaseCommit),
@@ -24,6 +25,7 @@ export const twoPhaseEntry: ProtocolEntry<AtomicCommit> = {
 };
 export const threePhaseEntry: ProtocolEntry<AtomicCommit> = {
   protocol: threePhaseCommit,
+  aliases: ['3PC', '3-phase commit', 'three-phase', '三阶段提交'],
   ...teller,
   annotator,
   dialect: withCode(threePhaseDialect, threePhaseCommit),

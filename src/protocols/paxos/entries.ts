@@ -28,6 +28,7 @@ import type { Paxos } from './model/state';
 
 export const paxosEntry: ProtocolEntry<Paxos> = {
   protocol: paxos,
+  aliases: ['Basic Paxos'],
   annotator: async () => (await import('./explain/annotators')).basicAnnotator,
   ...withOwnRules({ story: withFaults(story, dialect, basicFaults), portrait }, ownRules),
   dialect: withCode(dialect, paxos),

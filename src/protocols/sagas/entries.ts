@@ -10,6 +10,7 @@ export const entries = Object.values(protocols).map((protocol) => {
   const dialect = dialectOf(protocol);
   return entryOf({
     protocol,
+    aliases: protocol.id === 'saga' ? ['sagas'] : [],
     portrait,
     story: withFaults(story, dialect, faults),
     dialect,

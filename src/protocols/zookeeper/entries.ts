@@ -13,6 +13,7 @@ import type { ZooKeeper } from './model/state';
 
 export const zookeeperEntry: ProtocolEntry<ZooKeeper> = {
   protocol: zookeeper,
+  aliases: ['ZK', 'Zab'],
   ...withOwnRules({ story: withFaults(story, dialect, faults), portrait }, ownRules),
   dialect: withCode(dialect, zookeeper),
   sizing,

@@ -1,6 +1,6 @@
 import type { Translate } from '../../../engine/i18n/translator';
 import type { ProtocolEntry } from '../../../engine/kernel/entry';
-import { protocolId } from '../../../engine/scenario/script';
+import { entryNamed } from '../../../engine/scenario/entry-named';
 
 /** A question about ZooKeeper is also about ZooKeeper with clients. So an extension goes by the name of the protocol that it extends. */
 export const protocolName = ({ portrait, protocol, replaces }: ProtocolEntry, t: Translate): string =>
@@ -12,6 +12,6 @@ export function protocolsOf(
   entries: readonly ProtocolEntry[],
   t: Translate,
 ): readonly string[] {
-  const entry = entries.find((each) => protocol === undefined || each.protocol.id === protocolId(String(protocol)));
+  const entry = protocol === undefined ? entries[0] : entryNamed(entries, String(protocol));
   return entry === undefined ? [] : [protocolName(entry, t)];
 }

@@ -10,7 +10,7 @@ export function readRequest([verb = '', value, ...rest]: Words): ReadWords<Paxos
     return value === undefined ? { ok: true, value: { type: 'read' } } : fail(1, 'scenario.endOfLine');
   if (name !== 'propose') return fail(0, 'scenario.oneOf propose, read');
   if (value === undefined || value === '' || value.length > longestValue)
-    return fail(1, `paxos.scenario.text ${longestValue}`);
+    return fail(1, value === undefined ? 'scenario.requestLike propose x' : `paxos.scenario.text ${longestValue}`);
   const [word, number = '', ...extra] = rest;
   if (word === undefined) return { ok: true, value: { type: 'propose', value } };
   if (word.toLowerCase() !== 'ballot') return fail(2, 'scenario.endOfLine');

@@ -33,6 +33,8 @@ export function readRequest(words: Words, setup?: Setup<Raft>): ReadRequest {
   if (name === 'session') return atEnd(words, 1, { ok: true, value: { type: 'session' } });
   if (name === 'set' || name === 'increment' || name === 'get') {
     const length = name === 'set' ? 3 : 2;
+    if (words.length < length)
+      return fail(words.length, `scenario.requestLike ${[name, 'x', '1'].slice(0, length).join(' ')}`);
     const missing = [first, second].slice(0, length - 1).findIndex((word) => !isText(word));
     if (missing >= 0) return fail(missing + 1, `raft.scenario.text ${longestText}`);
     const [key = '', value = ''] = [first, second];
