@@ -1,6 +1,7 @@
 import { groupBy } from '../../../engine/kernel/group-by';
 import {
   type Account,
+  explainsAbsence,
   type Finding,
   known,
   type Reign,
@@ -12,11 +13,13 @@ import {
 import { type AlarmGroup, alarmGroups, withFatalLines } from './alarm-groups';
 import type { Series } from './alarm-rules';
 import { unexplained } from './alarms';
+import { timeOfDay } from './calendar';
 import type { Clock } from './clocks';
 import { withoutGaps } from './gaps';
 import { type History, historyOf, type Outage, outagesOf } from './history';
 import { logLimits } from './limits';
 import type { Log } from './log';
+import { type Loss, lostLeader } from './loss';
 import { sayerOf, shared, spanText } from './sentences';
 import type { Fact, Quote, System } from './system';
 
@@ -31,7 +34,7 @@ export interface Report extends History {
   readonly findings: readonly Finding[];
   /** What no finding explains. */
   readonly alarms: readonly AlarmGroup[];
-  /** The headline if there is no finding. */
+  /** The headline if there is no finding, or none that explains why a lost leader stays away. */
   readonly verdict: Said | null;
   readonly remarks: readonly Said[];
   /** What was missing, corrected or skipped. */
@@ -79,7 +82,11 @@ export function reportOf(system: System, log: Log<Fact>, clocks: ReadonlyMap<str
     catalogue,
   );
   const outages = outagesOf(account.reigns);
-  const verdict = findings.length > 0 ? null : besideAlarms(gaps[0] ?? verdictOf(account, history, outages), groups);
+  const loss = lostLeader(account, history);
+  const verdict =
+    findings.length > 0
+      ? besideFindings(loss, findings)
+      : besideAlarms(loss ?? gaps[0] ?? verdictOf(account, history, outages), groups);
   const nameless = log.named.length === 0 && read.series.every(({ by }) => by === null) ? [note('nameless', {})] : [];
   const notes = [
     ...gaps.filter((gap) => gap !== verdict),
@@ -170,14 +177,26 @@ function verdictOf({ servers, reigns }: Account, { lastStates, moments }: Histor
       : { ...unclear, because: shared('verdict.neverLeader'), proof: known([]) };
   }
   const { ending, proof } = last;
-  if (ending !== null) return { ...unclear, because: shared('verdict.noLeader'), proof: known(ending.proof.lines) };
   const name = nameOf(last);
+  if (ending !== null)
+    return {
+      ...unclear,
+      says: shared('verdict.ended', { name, at: timeOfDay(ending.at) }),
+      because: shared('verdict.noLeader'),
+      proof: known(ending.proof.lines),
+    };
   const names = servers
     .filter(({ id }) => id !== last.id && lastStates.get(id)?.role !== 'follows')
     .map((server) => server.name);
-  if (names.length > 0) return { ...unclear, because: shared('verdict.missing', { name, names }), proof };
   const count = outages.length;
   const time = spanText(outages.reduce((sum, { from, to }) => sum + (to ?? from) - from, 0));
+  const gone = servers
+    .filter(({ id }) => id !== last.id && ['closed', 'silent'].includes(lastStates.get(id)?.role ?? ''))
+    .map((server) => server.name);
+  const missing = { ...unclear, because: shared('verdict.missing', { name, names }), proof };
+  if (gone.length > 0) return { ...missing, says: shared('verdict.gone', { names: gone }) };
+  if (names.length > 0)
+    return count === 0 ? missing : { ...missing, says: shared('verdict.hadOutages', { count, time }) };
   // A fragment can name nobody but the leader.
   const follow = servers.length > 1 ? shared('verdict.follow', { name }) : null;
   return count === 0
@@ -190,10 +209,17 @@ function verdictOf({ servers, reigns }: Account, { lastStates, moments }: Histor
       };
 }
 
+/** Only a diagnosis that says why the leader stays away replaces its loss as the headline. */
+const besideFindings = (loss: Loss | null, findings: readonly Finding[]): Said | null =>
+  findings.some((finding) => finding.id === loss?.id && finding.kind !== 'silent' && explainsAbsence(finding))
+    ? null
+    : loss;
+
 /** No all-clear stands beside an alarm. Only a warning that is about no other server leaves the elections in order. */
 function besideAlarms(verdict: Said, alarms: readonly AlarmGroup[]): Said {
   const level = alarms[0]?.kind;
   if (level === undefined || (level === 'warning' && verdict.kind === 'unexplained')) return verdict;
+  if (verdict.kind === 'lost' && level !== 'fatal') return verdict;
   const isInOrder = verdict.kind === 'healthy' || verdict.kind === 'recovered';
   if (isInOrder && level === 'warning' && alarms.every(({ peers }) => peers.length === 0))
     return { ...verdict, kind: 'warned', says: shared('verdict.warned') };

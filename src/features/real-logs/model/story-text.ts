@@ -32,7 +32,8 @@ export function* storyText(report: Report, t: (sentence: Sentence) => string): G
     const lines = quotesOf(finding).map(({ file, line, text }) => `${file}:${line}: ${text.replaceAll('\t', ' ')}`);
     const lesson = t(shared('lessonCommand', { lesson: finding.lesson }));
     const run = finding.run === undefined ? [] : [t(shared('runCommand', { run: finding.run }))];
-    yield (i === 0 ? '' : '\n') + block('', 2, [...sentences(finding), t(finding.advice), lesson, ...run, ...lines]);
+    yield (i === 0 && verdict === null ? '' : '\n') +
+      block('', 2, [...sentences(finding), t(finding.advice), lesson, ...run, ...lines]);
   }
   for (const alarm of alarms) {
     const texts = [alarm.message, alarm.cause].flatMap((text) =>

@@ -105,8 +105,8 @@ function Diagnosis({ report, scenarios }: { readonly report: Report } & Pick<Reg
   const { verdict, findings, alarms, quotes } = report;
   return (
     <section aria-label={t('real-logs.diagnosis')} data-testid="diagnosis">
-      {(verdict ? [verdict] : findings).map((said, i) => {
-        const [Heading, finding] = [i === 0 ? 'h1' : 'h2', findings[i]] as const;
+      {(verdict ? [verdict, ...findings] : findings).map((said, i) => {
+        const [Heading, finding] = [i === 0 ? 'h1' : 'h2', findings.find((each) => each === said)] as const;
         const run = scenarios.find(({ id }) => id === finding?.run);
         return (
           <div key={`${said.kind} ${finding?.id}`} data-kind={said.kind}>
