@@ -1,14 +1,17 @@
-import { proposedOrderIn } from './proposed-order';
+import { patternOf, proposedOrderIn } from './proposed-order';
 import { isProblem, type Problem, problemAt, type Reading, remark } from './reading';
 import type { Row } from './row';
 import { problemIn, type RowCall, readRows, rowsIn } from './rows';
 import { shortCallAt } from './short-call';
 
-const separator = /[-\s,;.|>*`$·•_▶►]*/y;
+const separator = /[-\s,;./|>*`$·•_▶►]*/y;
 const name =
   /((?:(?:process(?:or)?|client|thread|node|进程|客户端) )?\p{L}[\p{L}\d_{}]*(?: (?:\d+|[a-z]))?|\d+)[*$ ]{0,3}:/iuy;
-/** At the start of a line, as in a table, a usual name needs no colon. */
-const bareName = /((?![WRwr]\w?\d)\p{L}+[ _]?\d+|(?![WR])[A-Z])(?=[-\s|*$].)/uy;
+/** A usual name needs no colon at the start of a line, as in a table, or before the calls of the next client in that line. */
+const bareName =
+  /((?![WRwr]\w?\d)\p{L}+[ _]?\d+|(?:[Pp]rocess |[Cc]lient |[Tt]hread |(?:进程|客户端) ?)?(?![WR])[A-Z])(?=[-\s|*$].)/uy;
+/** `Alice` is a name, but `Then` is none. */
+const unusualName = /(?:\p{Lu}\p{Ll}{2,}|\p{sc=Han}+) +/uy;
 
 /** Reads rows such as `P1: W(x)a R(x)b` (Tanenbaum and van Steen). Their `from` and `to` only keep each client's order. */
 export function readTextbook(lines: readonly string[]): Reading | Problem {
@@ -47,14 +50,29 @@ function callsIn(row: Row): readonly RowCall[] | Problem {
   const next = (index: number): number => index + (match(separator, index)?.[0].length ?? 0);
   const calls: RowCall[] = [];
   let client: string | undefined;
+  const bareNameAt = (at: number): RegExpExecArray | null => {
+    const usual = match(bareName, at);
+    if (at === next(0)) return usual;
+    // Any other word between two calls could be a value or a mistyped call.
+    const isSibling = usual !== null && client !== undefined && patternOf(usual[0]) === patternOf(client);
+    return isSibling && shortCallAt(text, next(at + usual[0].length)) !== null ? usual : null;
+  };
   for (let at = next(0); at < text.length; ) {
     const call = shortCallAt(text, at);
     if (call === null) {
-      const label = match(name, at) ?? (at === next(0) ? match(bareName, at) : null);
-      if (label === null) return problemIn(row, at, 'notation.expected.short');
+      const label = match(name, at) ?? bareNameAt(at);
+      if (label === null) {
+        const [word] = match(unusualName, at) ?? [];
+        const isBeforeCall = word !== undefined && shortCallAt(text, at + word.length) !== null;
+        return problemIn(row, at, isBeforeCall ? 'notation.expected.colon' : 'notation.expected.short');
+      }
       client = label[1];
       at = next(at + label[0].length);
     } else {
+      // In `P1 R(x) P2 W(x)1`, the read lacks its value.
+      const isName = /\d/.test(call.value) && text[at + call.length - call.value.length - 1] === ' ';
+      if (isName && bareNameAt(at + call.length - call.value.length))
+        return problemIn(row, at, 'notation.expected.short');
       calls.push({ call, position: row.positionOf(at), client: client ?? null, from: 0, to: 0 });
       at = next(at + call.length);
     }

@@ -5,6 +5,7 @@ import type { Position } from '../operation';
 import { maskQuotes } from '../quotes';
 import { isInitialWord } from './first-values';
 import { kindOf, type LineKind } from './line-kinds';
+import { shortCallAt } from './short-call';
 
 /** A line of a typed history. */
 export interface Row {
@@ -60,6 +61,20 @@ const withoutLoneQuote = (text: string): string => text.replace(/^([^"“”]*)[
 export const isResultWord = wordList('returns? returned gets got reads sees result 返回 读到');
 const isCall = (token: Token): boolean => /^[([|]|^[wr]\w+\d/i.test(token.text);
 
+/** Two words in a row, as in `P2's read` or `stale, but legal`, are no arguments of a call. Chinese needs no spaces. */
+const isSentence = (tokens: Tokens): boolean =>
+  tokens.some(
+    ({ kind, text }, i) =>
+      kind === 'word' &&
+      (/^\p{sc=Han}{2}/u.test(text) ||
+        (/^\p{L}{3}/u.test(text) && (tokens[i - 1]?.kind === 'word' || tokens[i + 1]?.kind === 'word'))),
+  );
+
+const isOnlyProse = (tokens: Tokens): boolean =>
+  !tokens.some((token, i) => isCall(token) || shortCallAt(textOf(tokens.slice(i, i + 4)), 0) !== null) &&
+  isSentence(tokens) &&
+  !isResultWord(tokens[0]);
+
 /** Words at the end of a row, after a mark or in brackets: `← wrong`, `(a stale read)`. In `W (x = 1)`, they are arguments. */
 function startsAside(tokens: Tokens, at: number): boolean {
   const [before, token] = [tokens[at - 1], tokens[at]];
@@ -67,12 +82,29 @@ function startsAside(tokens: Tokens, at: number): boolean {
   const isApart = before === undefined || token.space.length > 1 || isSign(before, '|', '\t');
   const isArrow = /^(?:←|<-)/.test(token.text) && (isApart || (token.space !== '' && before?.kind === 'number'));
   if (isArrow || isSign(token, ...'✓✔✗✘✅❌')) return !tokens.slice(at).some(isCall);
+  if (isSign(token, '-', '--') && token.space !== '' && before?.kind === 'number')
+    return isOnlyProse(tokens.slice(at + 1));
   const [first, second] = token.inner;
-  if (at < tokens.length - 1 || first === undefined || first.kind === 'sign' || token.text.includes('|')) return false;
+  if (
+    at < tokens.length - (isSign(tokens.at(-1), '.', ';') ? 2 : 1) ||
+    first === undefined ||
+    first.kind === 'sign' ||
+    token.text.includes('|')
+  )
+    return false;
   if (before === undefined && token.inner.some(isInitialWord)) return false;
   // In `|--read(x)--| (returns 7)`, the bar needs it.
   if (isResultWord(first) && isSign(before, '|') && tokens[at - 3]?.inner.length === 1) return false;
-  const hasWords = second === undefined ? /^\p{L}{4}|^\p{sc=Han}/u.test(first.text) : second.space !== '';
+  const isRow = isSign(second, ':') && shortCallAt(textOf(token.inner.slice(2)), 0) !== null;
+  const hasWords =
+    second === undefined
+      ? /^\p{L}{4}|^\p{sc=Han}/u.test(first.text)
+      : second.space !== '' || (isSentence(token.inner) && !isRow);
   const lastWord = textOf(tokens.slice(0, at)).split(' ').at(-1) ?? '';
-  return hasWords && (isApart || (token.space !== '' && /\)|^\d+$/.test(lastWord)));
+  const isAfterValue = before?.kind !== 'word' || /\)=?[^wr]$/i.test(lastWord);
+  return (
+    hasWords &&
+    (isApart ||
+      ((token.space !== '' || (isAfterValue && isSentence(token.inner))) && /\)|^\d+$|^[wr][a-z]\d+$/i.test(lastWord)))
+  );
 }
