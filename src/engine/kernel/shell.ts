@@ -16,8 +16,10 @@ export interface Shell<P extends ProtocolTypes> {
   read(line: string, world: World<P>, user: ProcessId): Typed;
   /** For each line of a tutorial, the command after its prompt, or null. */
   promptedCommands(lines: readonly string[]): readonly (string | null)[];
-  /** Says that this many lines of a tutorial have not run. */
-  skipped(count: number): Sentence;
+  /** Such a command without the remark of its author. */
+  withoutRemark(command: string): string;
+  /** Says how many lines of a tutorial have not run, and how many remarks were left out. */
+  skipped(count: number, remarks: number): Sentence;
   /** The words that can replace the last word of a line. After a space, that word is empty. A finished word ends in a space. */
   completions(line: string, world: World<P>, user: ProcessId): readonly string[];
   screen(trace: Trace<P>, user: ProcessId): Screen;

@@ -51,16 +51,18 @@ export function shownOf(printed: readonly Printed[], memory: Memory): readonly P
 export interface Paste {
   readonly commands: readonly string[];
   readonly hasPrompts: boolean;
-  /** Null if no line was skipped. */
+  /** Null if nothing was skipped. */
   readonly note: Sentence | null;
 }
 
 /** If any command has a prompt, the other lines are output or prose. `hadPrompts` says so of an earlier part of the text. */
 export function readPaste(lines: readonly string[], shell: Seat['shell'], hadPrompts = false): Paste {
-  const commands = shell.promptedCommands(lines).filter((command) => command !== null);
+  const prompted = shell.promptedCommands(lines).filter((command) => command !== null);
+  const commands = prompted.map(shell.withoutRemark);
   if (commands.length === 0 && !hadPrompts) return { commands: lines, hasPrompts: false, note: null };
   const skipped = lines.filter((line) => line.trim() !== '').length - commands.length;
-  return { commands, hasPrompts: true, note: skipped === 0 ? null : shell.skipped(skipped) };
+  const remarks = commands.filter((command, i) => command !== prompted[i]).length;
+  return { commands, hasPrompts: true, note: skipped + remarks === 0 ? null : shell.skipped(skipped, remarks) };
 }
 
 /** What a line in a console means. */

@@ -13,6 +13,7 @@ import { optionFormsOf, readCommand, verbNames } from '../model/shell/commands';
 import { errorText, eventText, release } from '../model/shell/output';
 import type { Service } from '../model/state';
 import { portsOf } from '../model/tree/members';
+import { withoutRemark } from './console/author-remark';
 import { readLine } from './console/read-line';
 import { promptedCommands } from './console/transcript';
 import { stateNames } from './dialect/facts';
@@ -26,7 +27,11 @@ export const shell: Shell<Service> = {
   users: ({ config }) => config.clients.map(({ id }) => id),
   read: readLine,
   promptedCommands,
-  skipped: (count) => ({ id: 'zookeeper.service.console.skipped', values: { count } }),
+  withoutRemark,
+  skipped: (count, remarks) =>
+    count === 0
+      ? { id: 'zookeeper.service.console.remarks', values: { remarks } }
+      : { id: 'zookeeper.service.console.skipped', values: { count, remarks } },
   completions,
   screen,
 };

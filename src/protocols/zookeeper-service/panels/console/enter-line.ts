@@ -5,7 +5,7 @@ import { nameIn } from '../../../../engine/kernel/world';
 import type { AnyTrace } from '../../../../engine/runs/any-trace';
 import { lastNews } from '../../../../engine/runs/last-news';
 import { currentTrace } from '../../../../engine/runs/selectors';
-import { noMemory, readShellLine, type Seat, type ShellLine } from '../../../../engine/runs/shell-line';
+import { noMemory, readPaste, readShellLine, type Seat, type ShellLine } from '../../../../engine/runs/shell-line';
 import { instantOf } from '../../../../engine/runs/timeline';
 import type { PlayerStore } from '../../../../state/player/contract';
 import { atViewPosition } from '../../../../state/player/position';
@@ -17,7 +17,7 @@ import { type Outcome, presentTrace, runCommand, skipAnimation } from './run-com
 import { screenOf, shell } from './screen';
 
 export function enterLine(
-  { text: typed, isPasted, note }: TypedLine,
+  { text: typed, isPasted, note: ofPaste }: TypedLine,
   player: PlayerStore,
   state: TerminalState,
   t: Translate,
@@ -34,13 +34,15 @@ export function enterLine(
     user,
     memory: state.memory ?? { ...noMemory, history },
   };
-  const text = shell.promptedCommands([typed])[0] ?? typed;
+  const paste = readPaste([typed], shell);
+  const [text = typed] = paste.commands;
   const read = readShellLine(text, seat);
   const { isDone, aside, calledAt = null } = carryOut(read, text, seat, player, t);
   const said = read.type === 'help' ? helpFor(seat, t) : read.type === 'says' ? read.lines.join('\n') : '';
   const answer = said === '' ? (isPasted ? aside : null) : { text: said, isError: false };
   const echo = said !== '' || !isDone ? [{ prompt, text }] : [];
   const lines = answer === null ? [] : [...echo, { prompt: null, ...answer }];
+  const note = ofPaste ?? (aside === null ? paste.note : null);
   return {
     isWrong: !isDone || (calledAt !== null && isRefusedByClient(presentTrace(player))),
     state: {
