@@ -31,7 +31,9 @@ interface StepsProps {
 export function WideSteps({ data, steps, width }: StepsProps): JSX.Element {
   const t = useWords();
   const gap = 16;
-  const needs = steps.map(([, name]) => Math.max(108, textWidth(name, 14)));
+  const needs = steps.map(([id, name]) =>
+    Math.max(108, textWidth(name, 14), textWidth(t(`inside-start-up.step.${id}`), 16, true)),
+  );
   const padding = (width - 4 + gap - needs.reduce((sum, need) => sum + need + gap, 0)) / steps.length;
   const boxes = steps.map(([id, name], i) => {
     const x = needs.slice(0, i).reduce((sum, need) => sum + need + padding + gap, 2);
