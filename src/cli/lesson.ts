@@ -17,7 +17,7 @@ import type { Answer } from './answer';
 import type { Request } from './arguments';
 import { shippedLessonFiles, shippedLessons, shippedLibrary } from './lesson-files';
 import { loadEntries } from './load-entries';
-import { asText, type ReadSource, readBytes } from './read-source';
+import { asText, type ReadSource, readBytes, readFirstBytes } from './read-source';
 import { refuse, refuseAt } from './refuse';
 import { shippedPages } from './study-files';
 
@@ -56,7 +56,8 @@ export async function lesson({ file, format, language }: LessonRequest): Promise
 
 /** Markdown, or the zip file of a lecture with a PDF. */
 function readLessonFile(file: string): ReadSource {
-  const read = readBytes(file, largestZip);
+  const start = readFirstBytes(file);
+  const read = readBytes(file, start === null || isZip(start) ? largestZip : largestLessonFile);
   if (!read.ok) return read;
   if (isZip(read.bytes)) {
     const unzipped = unzipLecture(read.bytes, file);

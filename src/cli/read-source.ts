@@ -1,4 +1,4 @@
-import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
+import { closeSync, fstatSync, openSync, readSync, statSync } from 'node:fs';
 import type { Source } from '../engine/scenario/cut';
 import { scenarioLimits } from '../engine/scenario/limits';
 import { decodeText } from '../engine/text/decode-text';
@@ -53,6 +53,22 @@ export function readBytes(file: string, limit: number): ReadBytes {
     : refuse('fileUnreadable', { file, reason: opened.code });
 }
 
+/** The first bytes of a regular file. They tell its kind, and so its limit. Null for anything else: a pipe can be read only once. */
+export function readFirstBytes(file: string): Uint8Array | null {
+  let descriptor: number;
+  try {
+    if (file === '-' || !statSync(file).isFile()) return null;
+    descriptor = openSync(file, 'r');
+  } catch {
+    // Reading the whole file reports the reason.
+    return null;
+  }
+  const bytes = new Uint8Array(pieceLength);
+  const count = readSome(descriptor, bytes);
+  closeSync(descriptor);
+  return typeof count === 'string' ? null : bytes.subarray(0, count);
+}
+
 const refuse = (id: string, values: Readonly<Record<string, string | number>>): Refusal => ({
   ok: false,
   id: `cli.${id}`,
@@ -80,6 +96,9 @@ const codeOf = (error: unknown): string =>
   error instanceof Error && 'code' in error ? String(error.code) : String(error);
 
 function readFrom(descriptor: number, file: string, limit: number): ReadBytes {
+  // A pipe has no size, and a file can grow, so the loop checks the limit too.
+  const stats = fstatSync(descriptor);
+  if (stats.isFile() && stats.size > limit) return refuse('fileTooLarge', { file, limit });
   const pieces: Uint8Array[] = [];
   let length = 0;
   while (length <= limit) {

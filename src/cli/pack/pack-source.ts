@@ -5,13 +5,14 @@ import { isZip, largestLessonFile, unzipLecture } from '../../engine/lessons/lec
 import { scenarioLimits } from '../../engine/scenario/limits';
 import type { Content } from '../../engine/sharing/one-file/content';
 import { isHtml, largestHtmlFile, readHtmlFile } from '../../engine/sharing/one-file/html-file';
+import { wideEncodingOf } from '../../engine/text/decode-text';
 import { traceLimits } from '../../engine/trace-formats/limits';
 import { unpackLecture } from '../../features/lecture/model/lecture-link';
 import { assignmentInLink } from '../../features/practice/model/assignment-link';
 import { handoutSchema } from '../../features/practice/model/homework';
 import { readData } from '../../features/practice/model/read-json';
 import { shippedLessonFiles } from '../lesson-files';
-import { asText, readBytes } from '../read-source';
+import { asText, readBytes, readFirstBytes } from '../read-source';
 import { refuse } from '../refuse';
 import { packHomework } from './pack-homework';
 import { packLectureText, packLesson } from './pack-lecture';
@@ -32,26 +33,48 @@ const isLink = (text: string): boolean => !/\s/.test(text) && /^https?:|^#|[#?]\
 
 async function packFile(packing: Packing): Promise<Packed> {
   const { file, language, words } = packing;
-  const read = readBytes(file, largestHtmlFile);
+  const start = readFirstBytes(file);
+  if (start !== null && isPdf(start)) return refuseSource(packing, words('cli.pack.onlyPdf'));
+  const read = readBytes(file, limitOf(file, start));
   if (!read.ok) return refuse(language, read.id, read.values);
   const { bytes } = read;
   if (isZip(bytes)) {
     const zip = unzipLecture(bytes, file);
     return zip.ok ? packLectureText(zip.text, zip, packing) : refuse(language, zip.problem.id, zip.problem.values);
   }
-  if (String.fromCharCode(...bytes.subarray(0, 5)) === '%PDF-') return refuseSource(packing, words('cli.pack.onlyPdf'));
+  if (isPdf(bytes)) return refuseSource(packing, words('cli.pack.onlyPdf'));
   const decoded = asText(read, file);
   if (!decoded.ok) return refuse(language, decoded.id, decoded.values);
   const { text } = decoded.source;
-  const beyond = (limit: number): Packed | null =>
-    bytes.length > limit ? refuse(language, 'cli.fileTooLarge', { file, limit }) : null;
   if (text.trim() === '') return refuseSource(packing, words('import.empty'));
-  if (/\.(?:md|markdown)$/i.test(file) || namesVersion(text))
-    return beyond(largestLessonFile) ?? packLectureText(text, { folder: dirname(file) }, packing);
-  if (/\.html?$/i.test(file) || isHtml(text)) return packAgain(text, packing);
-  if (/^\s*[[{｛]/.test(text)) return beyond(traceLimits.bytes) ?? packJson(text, packing);
-  if (isLink(text.trim())) return packLink(text.trim(), null, packing);
-  return beyond(scenarioLimits.bytes) ?? packScenario(text, packing);
+  const { limit, pack } = formatOf(file, text);
+  return bytes.length > limit ? refuse(language, 'cli.fileTooLarge', { file, limit }) : pack(text, packing);
+}
+
+const isPdf = (bytes: Uint8Array): boolean => String.fromCharCode(...bytes.subarray(0, 5)) === '%PDF-';
+
+function limitOf(file: string, start: Uint8Array | null): number {
+  if (start === null || isZip(start)) return largestHtmlFile;
+  return formatOf(file, new TextDecoder(wideEncodingOf(start) ?? 'utf-8').decode(start)).limit;
+}
+
+interface TextFormat {
+  readonly limit: number;
+  pack(text: string, packing: Packing): Packed | Promise<Packed>;
+}
+
+/** The start of a text is enough. */
+function formatOf(file: string, start: string): TextFormat {
+  if (/\.(?:md|markdown)$/i.test(file) || namesVersion(start))
+    return {
+      limit: largestLessonFile,
+      pack: (text, packing) => packLectureText(text, { folder: dirname(file) }, packing),
+    };
+  if (/\.html?$/i.test(file) || isHtml(start)) return { limit: largestHtmlFile, pack: packAgain };
+  if (/^\s*[[{｛]/.test(start)) return { limit: traceLimits.bytes, pack: packJson };
+  if (isLink(start.trim()))
+    return { limit: largestHtmlFile, pack: (text, packing) => packLink(text.trim(), null, packing) };
+  return { limit: scenarioLimits.bytes, pack: packScenario };
 }
 
 const packJson = (text: string, packing: Packing): Promise<Packed> =>
