@@ -70,23 +70,35 @@ function marksOf(message: RaftMessage, world: World<Raft>): readonly Token[] {
   }
 }
 
+/** By value, because a replayed world has other objects than the steps of its trace. */
+const isSameHeartbeat = (other: RaftMessage, { term, round, commitIndex, previous }: AppendEntries): boolean =>
+  other.type === 'AppendEntries' &&
+  other.entries.length === 0 &&
+  other.term === term &&
+  other.round === round &&
+  other.commitIndex === commitIndex &&
+  other.previous.index === previous.index;
+
 function called({ command, term }: Entry): Partial<Token> {
   const { kind, entry } = entryName(command, term);
   return kind === 'set' ? { called: `${term} | ${entry}` } : {};
 }
 
+type AppendEntries = Extract<RaftMessage, { type: 'AppendEntries' }>;
+
 /** The entry of this term that a heartbeat on its way tells its receiver to commit. */
-function newlyCommitted(
-  message: Extract<RaftMessage, { type: 'AppendEntries' }>,
-  world: World<Raft>,
-): Entry | undefined {
+function newlyCommitted(message: AppendEntries, world: World<Raft>): Entry | undefined {
   const { term, commitIndex } = message;
   for (const server of world.processes) {
     const context = contextOf(server);
     const entry =
       context !== null && context.commitIndex < commitIndex ? entryAt(context.stable.log, commitIndex) : undefined;
     if (entry?.term !== term) continue;
-    if (sendersTo(world, server.id, (each) => each === message).some((from) => isOpen(world, from, server.id)))
+    if (
+      sendersTo(world, server.id, (each) => isSameHeartbeat(each, message)).some((from) =>
+        isOpen(world, from, server.id),
+      )
+    )
       return entry;
   }
   return undefined;
