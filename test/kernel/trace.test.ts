@@ -15,6 +15,7 @@ import {
 } from '../../src/engine/kernel/run';
 import type { Moment } from '../../src/engine/kernel/trace';
 import { toArray } from '../../src/engine/kernel/vector';
+import { withoutWorldCache } from '../../src/engine/kernel/world-cache';
 import { seedsOf } from '../share';
 import { drawnRun } from './drawn-run';
 import {
@@ -63,7 +64,9 @@ describe('a trace', () => {
       const { trace, moments } = drawnRun(seed);
       expect(moments.length).toBe(trace.steps.length + 1);
       // `toEqual` would take most of the time of this test.
-      const wrong = moments.findIndex((live, i) => !isDeepStrictEqual(momentAt(trace, i - 1), live));
+      const wrong = withoutWorldCache(() =>
+        moments.findIndex((live, i) => !isDeepStrictEqual(momentAt(trace, i - 1), live)),
+      );
       expect(wrong, `seed ${seed}`).toBe(-1);
     }
   });

@@ -3,6 +3,7 @@ import { basename, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { entries } from '../../src/cli/entries';
 import { shippedScenarios } from '../../src/cli/shipped';
+import { withoutWorldCache } from '../../src/engine/kernel/world-cache';
 import { perform } from '../../src/engine/scenario/play';
 import { readScript } from '../../src/engine/scenario/read-script';
 import { sourceOf } from '../../src/state/player/source-fixture';
@@ -19,6 +20,9 @@ function storyOf(id: string, path: string): string {
 
 for (const { id, path, home } of shipped)
   describe(`the story of ${basename(home)}/${id}`, () => {
-    it('matches its golden', () =>
-      expect(storyOf(id, path)).toMatchFileSnapshot(join(home, 'goldens', 'stories', `${id}.txt`)));
+    it('matches its golden, with and without the cache of worlds', async () => {
+      const story = storyOf(id, path);
+      await expect(story).toMatchFileSnapshot(join(home, 'goldens', 'stories', `${id}.txt`));
+      expect(withoutWorldCache(() => storyOf(id, path))).toBe(story);
+    });
   });

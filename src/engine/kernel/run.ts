@@ -12,8 +12,9 @@ import { protocolFor } from './revision';
 import type { Moment, Recipe, Step, Trace } from './trace';
 import { at, emptyVector, last, lowerBound, push, slice, take, toArray, type Vector } from './vector';
 import type { Reached, Setup, World } from './world';
+import { cachedStep, cacheStep } from './world-cache';
 
-/** Every 128th moment is stored. A replay from there takes about 1 ms. With 32, a trace needs 75% more memory. */
+/** Every 128th moment is stored. A replay from there takes a few milliseconds. With 32, a trace needs 75% more memory. */
 export const frameInterval = 128;
 
 /** Starts a run. Its trace has no steps yet. */
@@ -120,6 +121,7 @@ function record<P extends ProtocolTypes>(trace: Trace<P>, { world, step }: Happe
   // Check every step: a broken invariant, such as two leaders of one epoch, can last for a single step.
   const [ghost, broken] = trace.protocol.auditor.observe(trace.head.ghost, trace.head.world, world, step);
   const head = { world, ghost };
+  cacheStep(trace.setup, { step, before: trace.head.world, after: world });
   const steps = push(trace.steps, step);
   // Frame k is the moment after k * 128 steps. `momentAt` and `rewind` rely on this.
   const frames = steps.length % frameInterval === 0 ? push(trace.frames, head) : trace.frames;
@@ -187,15 +189,24 @@ export function momentAt<P extends ProtocolTypes>(trace: Trace<P>, index: number
 export function worldAt<P extends ProtocolTypes>(trace: Trace<P>, index: number): World<P> {
   if (index >= trace.steps.length - 1) return trace.head.world;
   if (trace.derivedWorld !== undefined) return trace.derivedWorld(index);
+  const wanted = at(trace.steps, index);
+  const cached = wanted && cachedStep(trace.setup, wanted);
+  if (cached) return cached.after;
   const first = index + 1 - ((index + 1) % frameInterval);
   let { world } = momentAt(trace, first - 1);
   for (const step of slice(trace.steps, first, index + 1)) world = worldAfter(trace, world, step);
   return world;
 }
 
-/** Replays one step. To read many steps, use this and not `worldAt`, which replays up to 128 steps each time. */
+/** Replays one step, unless its world is cached. To read many steps, use this and not `worldAt`, which replays up to 128 steps each time. */
 export function worldAfter<P extends ProtocolTypes>(trace: Trace<P>, before: World<P>, step: Step<P>): World<P> {
-  return step.index === trace.steps.length - 1 ? trace.head.world : repeatStep(trace, before, step);
+  if (step.index === trace.steps.length - 1) return trace.head.world;
+  const cached = cachedStep(trace.setup, step);
+  // An equal `before` is not enough: the auditor finds what has changed by comparing the objects of both worlds.
+  if (cached?.before === before) return cached.after;
+  const after = repeatStep(trace, before, step);
+  cacheStep(trace.setup, { step, before, after });
+  return after;
 }
 
 /** Computes the world after a step again, even if the trace has it. */

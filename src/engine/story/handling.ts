@@ -2,7 +2,7 @@ import type { Handling } from '../kernel/algorithm';
 import { movesIn } from '../kernel/chart-moves';
 import { requestId } from '../kernel/ids';
 import type { ProcessEvent, ProtocolTypes } from '../kernel/protocol';
-import { actorOf, worldAfter, worldAt } from '../kernel/run';
+import { actorOf, repeatStep, worldAfter, worldAt } from '../kernel/run';
 import type { Step, Trace } from '../kernel/trace';
 import { slice } from '../kernel/vector';
 import { isRunning, positionOf, type World } from '../kernel/world';
@@ -14,7 +14,8 @@ export function* handlingsFrom<P extends ProtocolTypes>(
 ): Generator<readonly [Step<P>, Handling<P> | null]> {
   let before = worldAt(trace, first - 1);
   for (const step of slice(trace.steps, first)) {
-    const after = worldAfter(trace, before, step);
+    // Lines compare the objects of both worlds. The last world of a trace shares none with a replayed one.
+    const after = (step.index === trace.steps.length - 1 ? repeatStep : worldAfter)(trace, before, step);
     yield [step, handlingOf(trace, step, before, after)];
     before = after;
   }

@@ -1,7 +1,7 @@
 import type { Sentence } from '../kernel/describe';
 import type { Instant, MessageId, ProcessId, StepIndex } from '../kernel/ids';
 import type { Facts, ProtocolTypes } from '../kernel/protocol';
-import { actorOf, rewind, worldAfter, worldAt } from '../kernel/run';
+import { actorOf, repeatStep, rewind, worldAt } from '../kernel/run';
 import {
   type Claim,
   isEventful,
@@ -15,6 +15,7 @@ import {
 import type { Step, Trace } from '../kernel/trace';
 import { at, emptyVector, last, lowerBound, push, slice, take, type Vector } from '../kernel/vector';
 import { isRunning, processOf, type World } from '../kernel/world';
+import { cachedStep } from '../kernel/world-cache';
 import { choiceClaim } from './choice-claim';
 import { type Speech, silence, speak } from './speech';
 import { tellWaiting, type WaitStatus } from './waiting';
@@ -93,7 +94,8 @@ export function tell<P extends ProtocolTypes>(trace: Trace<P>, story: Story<P>):
 function tellUpTo<P extends ProtocolTypes>(trace: Trace<P>, story: Story<P>, end: number): Telling {
   let draft = storedDraft(trace, end) ?? firstDraft(trace, story);
   for (const step of slice(trace.steps, draft.index + 1, end + 1)) {
-    const world = worldAfter(trace, draft.world, step);
+    // Not `worldAfter`: in a long story, its first worlds would push the last ones out of the cache before their turn.
+    const world = cachedStep(trace.setup, step)?.after ?? repeatStep(trace, draft.world, step);
     draft = { index: step.index, ...tellStep(draft, trace, step, world, story) };
     if (step.index === end || (step.index + 1) % storedEvery === 0) drafts.set(step as never, draft as never);
   }
