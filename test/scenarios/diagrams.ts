@@ -3,7 +3,7 @@ import type { ProtocolEntry } from '../../src/engine/kernel/entry';
 import type { AnyTrace } from '../../src/engine/runs/any-trace';
 import { arrowFor, stateAt, stateChanges } from '../../src/engine/story/state-changes';
 import { changes } from '../../src/engine/trace-formats/moments';
-import { isWithin } from '../../src/protocols/shared/chart';
+import { isWithin } from '../../src/protocols/shared/machine/read-chart';
 
 /** Moves a token for each process by the reported changes alone. Each needs an arrow, and must end where the world has the process. */
 export function problemsOfDiagrams(trace: AnyTrace, { portrait }: ProtocolEntry): readonly string[] {

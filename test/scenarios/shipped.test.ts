@@ -23,7 +23,6 @@ import { problemsOfLogs } from './logs';
 import { problemsOfMessages } from './messages';
 import { problemsOfRings } from './rings';
 import { expectWholeSentences, playerOver } from './sentences';
-import { differencesFromXState, loggingInto } from './xstate-steps';
 
 const shipped = shippedScenarios().map(({ id, path }) => {
   const text = readFileSync(path, 'utf8');
@@ -105,9 +104,8 @@ describe.each(shipped)('the run of $id', ({ id, text, script, golden }) => {
   const { entry } = script;
   // All checks get the same run.
   let performance: Performance<ProtocolTypes>;
-  const chartCalls = [];
   beforeAll(() => {
-    performance = isFullRun ? loggingInto(chartCalls, () => perform(script)) : perform(script);
+    performance = perform(script);
   });
 
   it('matches its golden transcript', async () => {
@@ -120,12 +118,6 @@ describe.each(shipped)('the run of $id', ({ id, text, script, golden }) => {
 
   // The quick set has only the golden.
   if (!isFullRun) return;
-
-  it("takes the same steps as XState's public functions", () => {
-    expect(chartCalls.length).toBeGreaterThan(0);
-    // The calls have every state of the run, so they must not stay in memory.
-    expect(differencesFromXState(chartCalls.splice(0))).toEqual([]);
-  });
 
   it('has sentences with all their values that can all be visited, and a summary with every note and alarm', () =>
     expectWholeSentences(playerOver(sourceOf(id, text), entry, performance)));

@@ -29,7 +29,7 @@ export interface ActionRun<C = unknown, E = unknown> {
   readonly effects: readonly E[];
 }
 
-/** The bridge to XState adds its moves to this list. It is null except during `movesIn`, so other steps record nothing. */
+/** The machines add their moves to this list. It is null except during `movesIn`, so other steps record nothing. */
 export const recorder: { moves: ChartMove[] | null } = { moves: null };
 
 /** Repeats a step, and reports the moves of its charts. `before` is the world before that step. */

@@ -6,8 +6,8 @@ import type { Process, World } from './world';
 /** The state chart of one kind of process. Its names and causes are the texts `chart.NAME` and `cause.NAME` of the protocol. */
 export interface Diagram {
   readonly name: string;
-  /** The id of its chart. Null if the chart has none, and so is the only one of its process. */
-  readonly chart: string | null;
+  /** The id of its machine. */
+  readonly chart: string;
   readonly processes: readonly ProcessId[];
   /** The innermost state of a running process, such as `looking.gathering`. */
   stateOf(state: unknown): string;

@@ -50,7 +50,7 @@ export function stateChanges(
   return diagrams.flatMap((diagram) => {
     if (!diagram.processes.includes(process)) return [];
     const changes = moves
-      .filter(({ chart }) => chart === (diagram.chart ?? chart))
+      .filter(({ chart }) => chart === diagram.chart)
       .map(({ from, to, event, guard }) => (from === null ? startIn(to) : { from, to, event, guard }));
     const last = changes.at(-1)?.to ?? stateAt(before, diagram, process);
     if (last !== down && stateAt(after, diagram, process) === down) changes.push(deathIn(last));

@@ -10,7 +10,15 @@ import {
   type Tone,
 } from '../../engine/kernel/diagram';
 import type { ProcessId } from '../../engine/kernel/ids';
-import { type ChartTransition, type Definition, isWithin, parentOf, type ReadChart, readChart } from './chart';
+import {
+  type AnyStateMachine,
+  type ChartTransition,
+  isWithin,
+  parentOf,
+  type ReadChart,
+  readChart,
+} from './machine/read-chart';
+import { pathOfValue } from './machine/state-nodes';
 
 type Names = Readonly<Record<string, string>>;
 
@@ -38,29 +46,22 @@ export interface Plan {
 /** The diagram of a chart. Without a plan, its states stand in rows, and its arrows name their events. */
 export function diagramOf(
   name: string,
-  definition: Definition,
+  machine: AnyStateMachine,
   processes: readonly { readonly id: ProcessId }[],
   plan: Plan = {},
 ): Diagram {
-  const chart = readChart(definition);
+  const chart = readChart(machine);
   const grids = plan.grids?.map(readGrid) ?? [plainGrid(chart)];
   return {
     name,
-    chart: definition.id ?? null,
+    chart: machine.id,
     processes: processes.map(({ id }) => id),
     stateOf(state) {
       const { value, places } = state as { readonly value?: unknown; readonly places?: Names };
-      return pathOf(value ?? places?.[name]);
+      return pathOfValue(value ?? places?.[name]);
     },
     drawings: grids.map((grid) => drawingOf(chart, grid, plan)),
   };
-}
-
-/** XState writes `looking.gathering` as `{ looking: 'gathering' }`. */
-function pathOf(value: unknown): string {
-  if (typeof value === 'string') return value;
-  const [key, inner] = Object.entries(value as object)[0] ?? [];
-  return `${key}.${pathOf(inner)}`;
 }
 
 type Grid = readonly (readonly string[])[];

@@ -10,7 +10,8 @@ import { diagramOf } from './diagram';
 import { invariantFacts, requestFacts } from './facts';
 import { checkKeys, type Field, readCommon, writeTiming } from './fields';
 import { chanceGroup, startField } from './form';
-import type { Place } from './machine';
+import type { AnyStateMachine } from './machine/read-chart';
+import type { Place } from './machine/step';
 import { figureOf, otherwiseIn, portraitOf } from './portrait';
 
 // Defaults for a small protocol: a fixed set of processes with one flat chart, and requests of one word.
@@ -33,18 +34,19 @@ const stateOf = <P extends PlainProtocol>(process: Process<P>): string =>
 /** What a plain protocol looks like. `families` has the family of each message. */
 export function plainPortrait<P extends PlainProtocol>(
   catalogue: string,
-  { definition, families }: PlainLooks<P>,
+  { machine, families }: PlainLooks<P>,
 ): Portrait<P> {
   return portraitOf<P>({
     ...{ catalogue, families, idFacts: new Set(['from', 'to']) },
     process: (process) => figureOf(process, isRunning(process) ? stateOf(process) : null),
-    diagrams: ({ processes }) => [diagramOf(definition.id, definition, processes)],
+    diagrams: ({ processes }) => (machine === null ? [] : [diagramOf(machine.id, machine, processes)]),
     request: (text) => text,
     weight: () => 0,
   });
 }
 export interface PlainLooks<P extends PlainProtocol> {
-  readonly definition: { readonly id: string; readonly states: object };
+  /** Null if its processes only replay what was observed. */
+  readonly machine: AnyStateMachine | null;
   readonly families: Readonly<Record<P['message']['type'], string>>;
 }
 

@@ -1,7 +1,6 @@
 import { replaced, withOneMore } from '../../engine/kernel/exact-lists';
 import { milliseconds, type ProcessId, type RequestId } from '../../engine/kernel/ids';
 import type { BootInput, Effect, Facts, ProtocolTypes, RuleId } from '../../engine/kernel/protocol';
-import { type Chart, type ChartParts, chartOf } from './machine';
 
 /** What every process knows: the cluster, and its own disk. */
 export interface Knowledge<P extends ProtocolTypes> {
@@ -33,26 +32,8 @@ export interface Turn<P extends ProtocolTypes, K> {
   readonly effects: Effect<P>[];
 }
 
-export type Acts<P extends ProtocolTypes, K, T = Turn<P, K>> = Readonly<
-  Record<string, (turn: T, event: never) => void>
->;
+export const newTurn = <P extends ProtocolTypes, K>(context: K): Turn<P, K> => ({ context, effects: [] });
 
-/** A chart whose actions change a turn. A protocol whose turns have more fields makes them with its own `turnOf`. */
-export function chartOfTurns<P extends ProtocolTypes, K, T extends Turn<P, K> = Turn<P, K>>(
-  { acts, ...parts }: Omit<ChartParts<K, Effect<P>, BootInput<P>>, 'actions'> & { readonly acts: Acts<P, K, T> },
-  turnOf = (context: K): T => ({ context, effects: [] as Effect<P>[] }) as T,
-): Chart<K, Effect<P>> {
-  const asAction =
-    (act: Acts<P, K, T>[string]) =>
-    (context: K, event: never): readonly [K, readonly Effect<P>[]] => {
-      const turn = turnOf(context);
-      act(turn, event);
-      // A trace stores this list. `slice` makes a copy of the right size, because `push` reserves room for 17 elements.
-      return [turn.context, turn.effects.length === 0 ? none : turn.effects.slice()];
-    };
-  const actions = Object.fromEntries(Object.entries(acts).map(([name, act]) => [name, asAction(act)]));
-  return chartOf({ ...parts, actions });
-}
 const none: readonly never[] = [];
 
 export function know<P extends ProtocolTypes, K>(turn: Turn<P, K>, change: Partial<K>): void {

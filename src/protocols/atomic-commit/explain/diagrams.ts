@@ -1,7 +1,7 @@
 import type { Diagram } from '../../../engine/kernel/diagram';
 import type { Setup } from '../../../engine/kernel/world';
 import { diagramOf, type Plan } from '../../shared/diagram';
-import { chartFor } from '../model/protocol';
+import { machineFor } from '../model/protocol';
 import type { AtomicCommit } from '../model/state';
 import { shownState } from './story/newest';
 
@@ -188,7 +188,7 @@ export function diagrams({ processes, config }: Setup<AtomicCommit>): readonly D
   const plans = plansFor(config);
   return (['coordinator', 'participant'] as const).map((role) => {
     const own = processes.filter(({ kind }) => kind === role);
-    return { ...diagramOf(role, chartFor(config.variant, role).figure, own, plans[role]), shownState };
+    return { ...diagramOf(role, machineFor(config.variant, role), own, plans[role]), shownState };
   });
 }
 

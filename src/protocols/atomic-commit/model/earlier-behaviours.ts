@@ -1,4 +1,4 @@
-import type { EarlierFunctions } from '../../shared/earlier';
+import type { EarlierImplementations } from '../../shared/earlier';
 import { keepOpen } from './coordinator';
 import { cannotHelp, stayInDoubt } from './participant';
 import type { Common, ParticipantContext } from './state';
@@ -6,9 +6,14 @@ import { askStates, seekBackup } from './termination';
 import { know, sendNext, type Turn } from './turn';
 
 /** What processes did in earlier revisions of the engine. Old runs depend on every detail here, so never change it. */
-export const earlierBehaviours: readonly EarlierFunctions<object>[] = [
-  { id: 'tells-unsaved-decision', lastRevision: 1, functions: tellsUnsavedDecision },
-  { id: 'total-failure-blocks', lastRevision: 1, functions: totalFailureBlocks },
+export const earlierBehaviours: readonly EarlierImplementations<object, Common>[] = [
+  { id: 'tells-unsaved-decision', lastRevision: 1, actions: tellsUnsavedDecision },
+  {
+    id: 'total-failure-blocks',
+    lastRevision: 1,
+    actions: totalFailureBlocks,
+    guards: { lastCommit: () => false, lastAbort: () => false },
+  },
 ];
 
 /** A process answered a question with its decision before that was on its disk. */
@@ -29,8 +34,6 @@ function totalFailureBlocks(): object {
   return {
     seekBackup: withoutWrites(seekBackup),
     askStates: withoutWrites(askStates),
-    lastCommit: () => false,
-    lastAbort: () => false,
     noteReturned: stayInDoubt,
     tellLastSeen: keepOpen,
     cannotHelp: (turn: Turn<ParticipantContext>, event: Parameters<typeof cannotHelp>[1]) => {

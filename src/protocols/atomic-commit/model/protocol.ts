@@ -1,32 +1,35 @@
+import type { AnyStateMachine } from 'xstate';
 import { isWritten } from '../../../engine/kernel/decision';
 import { oncePer } from '../../../engine/kernel/once-per';
 import type { Protocol } from '../../../engine/kernel/protocol';
 import { earlierOf } from '../../shared/earlier';
-import { chartEvent, start, step } from '../../shared/machine';
+import { chartEvent } from '../../shared/machine/events';
+import { asActions } from '../../shared/machine/implementations';
+import { start, step } from '../../shared/machine/step';
 import { openingBalance } from './account';
-import type { CommitChart } from './chart-builder';
-import { bookCoordinator } from './charts/book-coordinator';
-import { bookParticipant } from './charts/book-participant';
-import { skeenCoordinator } from './charts/skeen-coordinator';
-import { skeenParticipant } from './charts/skeen-participant';
-import { twoPhaseCoordinator } from './charts/two-phase-coordinator';
-import { twoPhaseParticipant } from './charts/two-phase-participant';
-import { writtenCoordinator } from './charts/written-coordinator';
 import { earlierBehaviours } from './earlier-behaviours';
 import { auditor } from './invariants';
+import { bookCoordinator } from './machines/book-coordinator';
+import { bookParticipant } from './machines/book-participant';
+import { skeenCoordinator } from './machines/skeen-coordinator';
+import { skeenParticipant } from './machines/skeen-participant';
+import { twoPhaseCoordinator } from './machines/two-phase-coordinator';
+import { twoPhaseParticipant } from './machines/two-phase-participant';
+import { writtenCoordinator } from './machines/written-coordinator';
 import { rulesOfThreePhase, rulesOfTwoPhase } from './rules';
-import type { AtomicCommit, CommitContext, CommitEvent, CommitMilestone, CommitSnapshot, Variant } from './state';
+import type { AddressedEvent, AtomicCommit, CommitContext, CommitEvent, CommitMilestone, Variant } from './state';
+import { turnOf } from './turn';
 import * as written from './written';
 
-/** The two charts of each variant. */
-const charts: Readonly<Record<Variant, Readonly<Record<AtomicCommit['kind'], CommitChart>>>> = {
+/** The two machines of each variant. */
+const machines: Readonly<Record<Variant, Readonly<Record<AtomicCommit['kind'], AnyStateMachine>>>> = {
   'presumed-nothing': { coordinator: twoPhaseCoordinator, participant: twoPhaseParticipant },
   'presumed-abort': { coordinator: twoPhaseCoordinator, participant: twoPhaseParticipant },
   'presumed-commit': { coordinator: twoPhaseCoordinator, participant: twoPhaseParticipant },
   book: { coordinator: bookCoordinator, participant: bookParticipant },
   skeen: { coordinator: skeenCoordinator, participant: skeenParticipant },
 };
-export const chartFor = (variant: Variant, kind: AtomicCommit['kind']): CommitChart => charts[variant][kind];
+export const machineFor = (variant: Variant, kind: AtomicCommit['kind']): AnyStateMachine => machines[variant][kind];
 
 const both: readonly CommitMilestone[] = [
   ...(['transactionStarted', 'voted', 'decided', 'committed', 'aborted', 'ended', 'inDoubt', 'answered'] as const),
@@ -38,8 +41,8 @@ const family = {
   auditor,
   ...machinesOf((today) => today),
   emptyStable: () => ({ balance: openingBalance, log: [] }),
-  earlier: earlierOf<AtomicCommit, object>(earlierBehaviours, (changed) =>
-    machinesOf(oncePer((today: CommitChart) => today.with(changed))),
+  earlier: earlierOf(earlierBehaviours, {}, (earlier, guards) =>
+    machinesOf(oncePer((today: AnyStateMachine) => today.provide({ actions: asActions(turnOf, earlier), guards }))),
   ),
 };
 
@@ -61,27 +64,25 @@ export const threePhaseCommit: Protocol<AtomicCommit> = {
   milestones: [...both, 'preCommitted', 'backupElected'],
 };
 
-function machinesOf(chosen: (today: CommitChart) => CommitChart): Pick<Protocol<AtomicCommit>, 'boot' | 'step'> {
+function machinesOf(
+  chosen: (today: AnyStateMachine) => AnyStateMachine,
+): Pick<Protocol<AtomicCommit>, 'boot' | 'step'> {
   return {
-    boot(input) {
-      const [place, effects] = start(chosen(chartFor(input.config.variant, input.kind)).chart, input);
-      return [place as CommitSnapshot, effects];
-    },
+    boot: (input) => start(chosen(machineFor(input.config.variant, input.kind)), input),
     step(state, event) {
       const { context } = state;
       const asksCode = isWritten(written.decide) && context.type === 'coordinator';
-      const { chart } = chosen(asksCode ? writtenCoordinator : chartFor(context.config.variant, context.type));
-      const [place, effects] = step(chart, state, addressed(context, chartEvent(event)));
-      return [place as CommitSnapshot, effects];
+      const machine = chosen(asksCode ? writtenCoordinator : machineFor(context.config.variant, context.type));
+      return step(machine, state, addressed(context, chartEvent(event)));
     },
   };
 }
 
 /**
- * The charts describe one transaction, as in the papers. So a message about another transaction becomes the event `foreign`.
+ * The machines describe one transaction, as in the papers. So a message about another transaction becomes the event `foreign`.
  * A question keeps its name, because it starts a new transaction.
  */
-export function addressed(context: CommitContext, event: CommitEvent): CommitEvent | { readonly type: 'foreign' } {
+function addressed(context: CommitContext, event: CommitEvent): AddressedEvent {
   if (event.kind !== 'message' || event.message.tx === context.tx) return event;
   const begins = event.type === 'QUERY-TO-COMMIT' || event.type === 'CanCommit';
   return begins ? event : { ...event, type: 'foreign' };

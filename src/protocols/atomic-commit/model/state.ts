@@ -1,6 +1,6 @@
 import type { ProcessId, RequestId } from '../../../engine/kernel/ids';
 import type { RuleId } from '../../../engine/kernel/protocol';
-import type { ChartEvent } from '../../shared/machine';
+import type { ChartEvent } from '../../shared/machine/events';
 import type { CommitMessage, Decision, Envelope, LocalState, TransactionId, Vote } from './messages';
 import type { Stable } from './records';
 import type { Returned } from './total-failure';
@@ -168,3 +168,5 @@ export interface AtomicCommit {
 }
 
 export type CommitEvent = ChartEvent<AtomicCommit>;
+/** What a machine gets. `foreign` is a message about another transaction. */
+export type AddressedEvent = CommitEvent | { readonly type: 'foreign' };

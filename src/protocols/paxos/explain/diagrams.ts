@@ -1,8 +1,8 @@
 import type { Diagram } from '../../../engine/kernel/diagram';
 import type { Setup } from '../../../engine/kernel/world';
-import type { Definition } from '../../shared/chart';
 import { diagramOf, type Plan } from '../../shared/diagram';
-import { definitions } from '../model/charts';
+import type { AnyStateMachine } from '../../shared/machine/read-chart';
+import { machines } from '../model/protocol';
 import type { Paxos, Role } from '../model/state';
 
 /** The two phases of a ballot, which all variants have. */
@@ -72,7 +72,7 @@ const learner: Plan = {
 
 /** A diagram for each role. A server has all of them. */
 export function diagramsOfRoles(
-  charts: Readonly<Record<Role, Definition>>,
+  charts: Readonly<Record<Role, AnyStateMachine>>,
   processes: Setup<Paxos>['processes'],
   ofProposer: Plan,
 ): readonly Diagram[] {
@@ -84,4 +84,4 @@ export function diagramsOfRoles(
 }
 
 export const diagrams = ({ processes, config }: Setup<Paxos>): readonly Diagram[] =>
-  diagramsOfRoles(definitions, processes, config.main === null ? proposer : withMain);
+  diagramsOfRoles(machines, processes, config.main === null ? proposer : withMain);

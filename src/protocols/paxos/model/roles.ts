@@ -1,15 +1,21 @@
-import type { Effect, ProcessEvent, Protocol, Reaction } from '../../../engine/kernel/protocol';
-import { type Chart, chartEvent, start, step } from '../../shared/machine';
+import type { AnyStateMachine, EventObject } from 'xstate';
+import type { BootInput, Effect, ProcessEvent, Protocol, ProtocolTypes } from '../../../engine/kernel/protocol';
+import { chartEvent } from '../../shared/machine/events';
+import { type Place, start, step } from '../../shared/machine/step';
 import type { Paxos, PaxosEvent, PaxosSnapshot, Role } from './state';
-import { noteSaved, type PaxosEffect, type Turn } from './turn';
+import type { PaxosEffect } from './turn';
 
-type Charts<P extends Paxos> = Readonly<Record<Role, Chart<P['state']['context'], Effect<P>>>>;
+type Machines<R extends string> = Readonly<Record<R, AnyStateMachine>>;
 
-/** How a process behaves that has a chart for each role. Only proposers do something when they start. */
-export const behaviourOfRoles = <P extends Paxos>(charts: Charts<P>): Pick<Protocol<P>, 'boot' | 'step'> => ({
+/** How a process behaves that has a machine for each role. Only proposers do something when they start. */
+export const behaviourOfRoles = <P extends Paxos>(machines: Machines<Role>): Pick<Protocol<P>, 'boot' | 'step'> => ({
   boot: (input) =>
-    startCharts(charts, input.kind === 'server' ? ['proposer', 'acceptor', 'learner'] : [input.kind], input),
-  step: (state, event) => stepOf(charts, state, named(event)) as Reaction<P>,
+    startRoles(machines, input.kind === 'server' ? ['proposer', 'acceptor', 'learner'] : [input.kind], input),
+  step(state, received) {
+    const event = named(received);
+    const answer = answerNow(state, event);
+    return answer === null ? stepRoles(machines, state, event) : [state, [answer]];
+  },
 });
 
 /** Once a value is chosen, almost every event is a request. `chartEvent` spreads those, which takes several times as long. */
@@ -18,54 +24,44 @@ const named = (event: ProcessEvent<Paxos>): PaxosEvent =>
     ? { type: 'request', kind: 'request', id: event.id, request: event.request, at: event.at }
     : chartEvent<Paxos>(event);
 
-/** A process with several roles: the state of each chart, and what the charts share. */
+/** A process with several roles: the state of each machine, and what the machines share. */
 interface Placed<R extends string, K> {
   readonly places: Readonly<Partial<Record<R, string>>>;
   readonly context: K;
 }
-type ChartsOf<R extends string, K, E> = Readonly<Record<R, Chart<K, E>>>;
 
-export function startCharts<R extends string, K, E>(
-  charts: ChartsOf<R, K, E>,
+export function startRoles<P extends ProtocolTypes, R extends string, K>(
+  machines: Machines<R>,
   roles: readonly R[],
-  input: unknown,
-): readonly [Placed<R, K>, readonly E[]] {
-  const started = roles.map((role) => [role, ...start(charts[role], input)] as const);
+  input: BootInput<P>,
+): readonly [Placed<R, K>, readonly Effect<P>[]] {
+  const started = roles.map((role) => [role, ...start<P, Place<K>>(machines[role], input)] as const);
   const places = Object.fromEntries(started.map(([role, { value }]) => [role, String(value)]));
   return [
-    // The charts share one context. Only a proposer changes it when it starts, and its chart is the first.
+    // The machines share one context. Only a proposer changes it when it starts, and its machine is the first.
     { places: places as Placed<R, K>['places'], context: started[0]?.[1].context as K },
     started.flatMap(([, , effects]) => effects),
   ];
 }
 
-/** The charts of a process share its memory and its disk. Each event goes to every chart that handles it. */
-export function stepCharts<R extends string, K, E>(
-  charts: ChartsOf<R, K, E>,
+/** The machines of a process share its memory and its disk. Each event goes to every machine that handles it. */
+export function stepRoles<P extends ProtocolTypes, R extends string, K>(
+  machines: Machines<R>,
   state: Placed<R, K>,
-  event: Parameters<typeof step>[2],
-): readonly [Placed<R, K>, readonly E[]] {
+  event: EventObject,
+): readonly [Placed<R, K>, readonly Effect<P>[]] {
   let { places, context } = state;
-  const effects: E[] = [];
-  for (const role of Object.keys(places) as R[]) {
+  const effects: Effect<P>[] = [];
+  // A finished write is noted only once. Every process with several roles is an acceptor.
+  const roles = event.type === 'synced' && 'acceptor' in places ? ['acceptor'] : Object.keys(places);
+  for (const role of roles as R[]) {
     const place = { value: places[role], context };
-    const [next, asked] = step(charts[role], place, event);
+    const [next, asked] = step<P, Place<K>>(machines[role], place, event);
     if (next.value !== place.value) places = { ...places, [role]: String(next.value) };
     context = next.context;
     effects.push(...asked);
   }
   return [context === state.context && places === state.places ? state : { places, context }, effects];
-}
-
-function stepOf<P extends Paxos>(charts: Charts<P>, state: PaxosSnapshot, event: PaxosEvent): Reaction<Paxos> {
-  const answer = answerNow(state, event);
-  if (answer !== null) return [state, [answer]];
-  const turn: Turn = { context: state.context, effects: [] };
-  // Before the charts, because `hearOwn` of Fast Paxos reads what is on disk now.
-  if (event.kind === 'synced') noteSaved(turn, event);
-  const saved = turn.context === state.context ? state : { ...state, context: turn.context };
-  const [next, effects] = stepCharts(charts, saved, event);
-  return [next, [...turn.effects, ...effects]];
 }
 
 /** A learner answers what it has learned. Other requests go to proposers. */

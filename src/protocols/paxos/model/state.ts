@@ -1,5 +1,5 @@
 import type { ProcessId, RequestId } from '../../../engine/kernel/ids';
-import type { ChartEvent } from '../../shared/machine';
+import type { ChartEvent } from '../../shared/machine/events';
 import type { Knowledge } from '../../shared/turn';
 import type { Quorums } from './quorums';
 

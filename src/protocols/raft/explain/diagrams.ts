@@ -1,7 +1,7 @@
 import type { Diagram } from '../../../engine/kernel/diagram';
 import type { Setup } from '../../../engine/kernel/world';
 import { diagramOf, type Plan } from '../../shared/diagram';
-import { definition } from '../model/chart';
+import { serverMachine } from '../model/server-machine';
 import type { Raft } from '../model/state';
 
 const common: Plan = {
@@ -65,5 +65,5 @@ const withPreVote: Plan = {
 };
 
 export const diagrams = ({ processes, config }: Setup<Raft>): readonly Diagram[] => [
-  diagramOf('server', definition, processes, config.preVote ? withPreVote : plain),
+  diagramOf('server', serverMachine, processes, config.preVote ? withPreVote : plain),
 ];

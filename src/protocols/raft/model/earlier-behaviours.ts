@@ -1,38 +1,29 @@
-import type { EarlierFunctions } from '../../shared/earlier';
-import type { Functions } from './chart';
+import type { EarlierImplementations } from '../../shared/earlier';
+import { asGuards } from '../../shared/machine/implementations';
+import type { actions } from './actions';
+import { isCurrent } from './election';
 import type { Arrival } from './messages';
+import type { RaftContext } from './state';
 import { know, reply, type Turn } from './turn';
 
+type Actions = typeof actions;
+
 /** What servers did in earlier revisions of the engine. Old runs depend on every detail here, so never change it. */
-export const earlierBehaviours: readonly EarlierFunctions<Functions>[] = [
+export const earlierBehaviours: readonly EarlierImplementations<Actions, RaftContext>[] = [
   {
     id: 'restart-forgets-lease',
     lastRevision: 2,
-    functions: ({ acts }) => ({
-      acts: { ...acts, renewPromise: () => {}, takeEntries: withoutLeases(acts.takeEntries) },
-    }),
+    actions: (later) => ({ renewPromise: () => {}, takeEntries: withoutLeases(later.takeEntries) }),
   },
   {
     id: 'newer-term-forgets-lease',
     lastRevision: 2,
-    functions: ({ acts }) => ({ acts: { ...acts, adoptTerm: withoutLeases(acts.adoptTerm) } }),
+    actions: (later) => ({ adoptTerm: withoutLeases(later.adoptTerm) }),
   },
-  {
-    id: 'refusal-erases-vote',
-    lastRevision: 2,
-    functions: ({ acts }) => ({ acts: { ...acts, noteVote: noteLastAnswer } }),
-  },
-  {
-    id: 'old-pre-vote-counts',
-    lastRevision: 2,
-    functions: ({ guards }) => ({ guards: { ...guards, isAboutNextTerm: () => true } }),
-  },
-  {
-    id: 'old-refusal-confirms-leader',
-    lastRevision: 2,
-    functions: ({ guards }) => ({ guards: { ...guards, refusesThisTerm: guards.isCurrent } }),
-  },
-  { id: 'transfer-to-self-ignored', lastRevision: 2, functions: transferToSelfIgnored },
+  { id: 'refusal-erases-vote', lastRevision: 2, actions: () => ({ noteVote: noteLastAnswer }) },
+  { id: 'old-pre-vote-counts', lastRevision: 2, guards: { isAboutNextTerm: () => true } },
+  { id: 'old-refusal-confirms-leader', lastRevision: 2, guards: asGuards({ refusesThisTerm: isCurrent }) },
+  { id: 'transfer-to-self-ignored', lastRevision: 2, actions: transferToSelfIgnored },
 ];
 
 /** Runs an action of a follower as if no leader relied on a lease. */
@@ -52,11 +43,11 @@ function noteLastAnswer(turn: Turn, { from, message }: Arrival<'Vote' | 'PreVote
   if (role.type === 'candidate') know(turn, { role: { ...role, votes: { ...role.votes, [from]: message.granted } } });
 }
 
-function transferToSelfIgnored({ acts }: Functions): Partial<Functions> {
-  const answerAtLeader: typeof acts.answerAtLeader = (turn, event) => {
+function transferToSelfIgnored(later: Actions): Partial<Actions> {
+  const answerAtLeader: typeof later.answerAtLeader = (turn, event) => {
     const { id, request } = event;
     if (request.type === 'transfer' && request.to === turn.context.self) reply(turn, id, { error: null, value: null });
-    else acts.answerAtLeader(turn, event);
+    else later.answerAtLeader(turn, event);
   };
-  return { acts: { ...acts, answerAtLeader } };
+  return { answerAtLeader };
 }

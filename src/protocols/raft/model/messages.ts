@@ -1,5 +1,5 @@
 import type { ProcessId } from '../../../engine/kernel/ids';
-import type { ChartEvent } from '../../shared/machine';
+import type { ChartEvent } from '../../shared/machine/events';
 import type { Hint } from './back-off';
 import type { Entry, Membership, Position } from './log';
 import type { Raft } from './state';

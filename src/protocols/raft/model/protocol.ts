@@ -1,12 +1,15 @@
 import type { Protocol } from '../../../engine/kernel/protocol';
 import { earlierOf } from '../../shared/earlier';
-import { behaviourOf } from '../../shared/machine';
-import { chart, chartWith, functions } from './chart';
+import { asActions } from '../../shared/machine/implementations';
+import { behaviourOf } from '../../shared/machine/step';
+import { newTurn } from '../../shared/turn';
+import { actions } from './actions';
 import { earlierBehaviours } from './earlier-behaviours';
 import { auditor } from './invariants';
 import { emptyLog } from './log';
 import { rules } from './rules';
-import type { Raft } from './state';
+import { serverMachine } from './server-machine';
+import type { Raft, RaftContext } from './state';
 import { emptyMachine } from './state-machine';
 import { writable } from './written';
 
@@ -21,7 +24,9 @@ export const raft: Protocol<Raft> = {
     ...(['snapshotTaken', 'snapshotInstalled', 'membersChanged'] as const),
   ],
   auditor,
-  ...behaviourOf<Raft>(chart),
+  ...behaviourOf<Raft>(serverMachine),
   emptyStable: ({ members }) => ({ term: 0, votedFor: null, log: emptyLog(members), snapshot: emptyMachine }),
-  earlier: earlierOf(earlierBehaviours, (changed) => behaviourOf<Raft>(chartWith(changed(functions)))),
+  earlier: earlierOf(earlierBehaviours, actions, (earlier, guards) =>
+    behaviourOf<Raft>(serverMachine.provide({ actions: asActions(newTurn<Raft, RaftContext>, earlier), guards })),
+  ),
 };

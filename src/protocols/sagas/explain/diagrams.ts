@@ -1,8 +1,7 @@
 import type { Diagram } from '../../../engine/kernel/diagram';
 import type { Setup } from '../../../engine/kernel/world';
 import { diagramOf, type Plan } from '../../shared/diagram';
-import { orderCharts } from '../model/order-charts';
-import { serviceCharts } from '../model/service-charts';
+import { orderMachines, serviceMachines } from '../model/protocol';
 import type { Pattern, Shop } from '../model/state';
 import { shownState } from './situation';
 
@@ -79,7 +78,7 @@ export function diagrams({ processes, rulesOff, config: { pattern } }: Setup<Sho
   // Without a rule, a late or repeated call really leaves the final state of its order.
   const service: Plan = { ...servicePlans[pattern], origins: rulesOff.length > 0 ? {} : firstCalls };
   return [
-    diagramOf('order', orderCharts[pattern], processes.slice(0, 1), order),
-    { ...diagramOf('services', serviceCharts[pattern], processes.slice(1), service), shownState },
+    diagramOf('order', orderMachines[pattern], processes.slice(0, 1), order),
+    { ...diagramOf('services', serviceMachines[pattern], processes.slice(1), service), shownState },
   ];
 }

@@ -5,9 +5,8 @@ import { nameIn, processOf, type Setup } from '../../../engine/kernel/world';
 import { invariantFacts, requestFacts } from '../../shared/facts';
 import { upcoming } from '../../shared/upcoming';
 import { atEnd, fail, helpIn, meant, processCalled, same, type Words } from '../../shared/words';
-import { orderCharts } from '../model/order-charts';
 import type { ShopProtocol } from '../model/protocol';
-import { serviceCharts } from '../model/service-charts';
+import { orderMachines, serviceMachines } from '../model/protocol';
 import { dueCalls, orderService, recordsIn, type Shop } from '../model/state';
 import { readSetup, writeSetup } from './setup';
 import { diskOf, obstacleTo, stateOf, writeRequest } from './situation';
@@ -60,7 +59,7 @@ export function readExpectation(words: Words, setup: Setup<Shop>): ReadWords<Exp
   const process = processCalled(setup, name);
   if (process === undefined) return fail(0, 'scenario.oneOf invariants, invariant, request, O, S, A');
   const [charts, counts] =
-    process.kind === 'order' ? [orderCharts, ['calls']] : [serviceCharts, ['available', 'frozen']];
+    process.kind === 'order' ? [orderMachines, ['calls']] : [serviceMachines, ['available', 'frozen']];
   const states = statesOf(charts[setup.config.pattern]);
   const word = meant([...states, ...counts], second);
   if (word === undefined) return fail(1, `scenario.oneOf ${[...states, ...counts, 'up', 'down', 'paused'].join(', ')}`);

@@ -1,49 +1,34 @@
-import type { BootInput, Protocol } from '../../../engine/kernel/protocol';
+import type { AnyStateMachine } from 'xstate';
+import type { Protocol } from '../../../engine/kernel/protocol';
 import { auditorOf } from '../../shared/audit';
-import { chartEvent, start, step } from '../../shared/machine';
-import { chartOfTurns } from '../../shared/turn';
+import { chartEvent } from '../../shared/machine/events';
+import { start, step } from '../../shared/machine/step';
 import { referee } from './invariants';
-import { orderActions, orderGuards } from './order';
-import { orderCharts } from './order-charts';
+import { outboxOrder } from './machines/outbox-order';
+import { outboxService } from './machines/outbox-service';
+import { sagaOrder } from './machines/saga-order';
+import { sagaService } from './machines/saga-service';
+import { tccOrder } from './machines/tcc-order';
+import { tccService } from './machines/tcc-service';
 import { rules } from './rules';
-import { serviceActions, serviceGuards } from './service';
-import { serviceCharts } from './service-charts';
-import { type Context, emptyDatabase, milestones, type Pattern, type Shop } from './state';
+import { emptyDatabase, milestones, type Pattern, type Shop } from './state';
 
 export type ShopProtocol = Protocol<Shop> & { readonly id: Pattern };
 
-const first = ({ kind, config, rulesOff, stable }: BootInput<Shop>): Context => ({
-  kind,
-  config,
-  rulesOff,
-  database: stable,
-  commits: [],
-  client: null,
-  unwritten: [],
-});
+type Machines = Readonly<Record<Pattern, AnyStateMachine>>;
+export const orderMachines: Machines = { saga: sagaOrder, tcc: tccOrder, outbox: outboxOrder };
+export const serviceMachines: Machines = { saga: sagaService, tcc: tccService, outbox: outboxService };
 
 function protocolOf(id: Pattern): ShopProtocol {
-  const order = chartOfTurns<Shop, Context>({
-    definition: orderCharts[id],
-    acts: orderActions,
-    guards: orderGuards,
-    first,
-  });
-  const service = chartOfTurns<Shop, Context>({
-    definition: serviceCharts[id],
-    acts: serviceActions,
-    guards: serviceGuards,
-    first,
-  });
-  const charts = { order, stock: service, account: service };
+  const machines = { order: orderMachines[id], stock: serviceMachines[id], account: serviceMachines[id] };
   return {
     id,
     channels: {},
     rules: rules[id],
     milestones: milestones[id],
     auditor: auditorOf(referee),
-    boot: (input) => start(charts[input.kind], input),
-    step: (state, event) => step(charts[state.context.kind], state, chartEvent(event)),
+    boot: (input) => start(machines[input.kind], input),
+    step: (state, event) => step(machines[state.context.kind], state, chartEvent(event)),
     emptyStable: () => emptyDatabase,
   };
 }

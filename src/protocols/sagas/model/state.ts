@@ -2,7 +2,7 @@ import { type ProcessId, processId, type RequestId } from '../../../engine/kerne
 import { mapEntries, mapGet, type PersistentMap } from '../../../engine/kernel/persistent-map';
 import type { Effect, ProtocolTypes, RuleId } from '../../../engine/kernel/protocol';
 import { emptyVector, type Vector } from '../../../engine/kernel/vector';
-import type { Place } from '../../shared/machine';
+import type { Place } from '../../shared/machine/step';
 
 export type Pattern = 'saga' | 'tcc' | 'outbox';
 

@@ -2,8 +2,8 @@ import type { Diagram } from '../../../engine/kernel/diagram';
 import type { Setup } from '../../../engine/kernel/world';
 import { diagramOf, type Plan } from '../../shared/diagram';
 import { serverDiagram } from '../../zookeeper/explain/diagram';
-import { clientFigure } from '../model/client/machine';
-import { serviceFigure } from '../model/server/machine';
+import { clientMachine } from '../model/client/client-machine';
+import { serviceMachine } from '../model/server/server-machine';
 import type { Service } from '../model/state';
 
 /** Compare the state diagram in ZooKeeper's Programmer's Guide. */
@@ -44,7 +44,7 @@ export function diagrams({ processes }: Setup<Service>): readonly Diagram[] {
   const servers = processes.filter(({ kind }) => kind !== 'client');
   const clients = processes.filter(({ kind }) => kind === 'client');
   return [
-    serverDiagram(serviceFigure, servers, { membersChange: true }),
-    diagramOf('client', { id: 'client', ...clientFigure }, clients, client),
+    serverDiagram(serviceMachine, servers, { membersChange: true }),
+    diagramOf('client', clientMachine, clients, client),
   ];
 }

@@ -1,8 +1,8 @@
 import type { Diagram } from '../../../engine/kernel/diagram';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
 import type { Setup } from '../../../engine/kernel/world';
-import type { Definition } from '../../shared/chart';
 import { diagramOf, type Plan } from '../../shared/diagram';
+import type { AnyStateMachine } from '../../shared/machine/read-chart';
 
 const wide = `
   .     looking.gathering   leading.discovery    leading.synchronization    leading.broadcast
@@ -62,12 +62,12 @@ const plan: Plan = {
 
 /** The diagram of these servers. It shows the phases of an observer only if there is one. */
 export function serverDiagram(
-  figure: Definition,
+  machine: AnyStateMachine,
   servers: Setup<ProtocolTypes>['processes'],
   { membersChange = false } = {},
 ): Diagram {
   const arranged: Plan = servers.some(({ kind }) => kind === 'observer')
     ? { grids: [withObservers, upright], tones: { ...plan.tones, observing: 'era' } }
     : { grids: membersChange ? [wide, upright] : [wide, low, narrow, upright] };
-  return diagramOf('server', { id: 'server', ...figure }, servers, { ...plan, ...arranged });
+  return diagramOf('server', machine, servers, { ...plan, ...arranged });
 }

@@ -12,8 +12,8 @@ import {
 } from '../../../engine/kernel/world';
 import { lastZxidOf } from '../model/data/database';
 import { shortened, txnText } from '../model/data/txn-text';
-import { serverFigure } from '../model/machine';
 import type { Transaction, Vote, ZooKeeperMessage } from '../model/messages';
+import { serverMachine } from '../model/server-machine';
 import type { LeaderRole, LearnerRole, ServerContext, ServerPlace, Stable, ZooKeeper } from '../model/state';
 import { hexZxid, shortZxid, type Zxid } from '../model/zxid';
 import { serverDiagram } from './diagram';
@@ -38,7 +38,7 @@ export const portrait: Portrait<ZooKeeper> = {
   outcome: outcomeFigure,
   narrate,
   readable,
-  diagrams: ({ processes }) => [serverDiagram(serverFigure, processes)],
+  diagrams: ({ processes }) => [serverDiagram(serverMachine, processes)],
   families: ['vote', 'discovery', 'sync', 'proposal', 'ack', 'commit', 'inform', 'request', 'ping'],
 };
 

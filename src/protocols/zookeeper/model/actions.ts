@@ -1,4 +1,4 @@
-import type { ChartEvent } from '../../shared/machine';
+import type { ChartEvent } from '../../shared/machine/events';
 import { beat, dropSilent } from './broadcast/heartbeat';
 import { acknowledgeOwn, receiveAck, takeForwarded, takeRequest } from './broadcast/leader';
 import {

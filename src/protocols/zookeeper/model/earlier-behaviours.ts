@@ -1,5 +1,6 @@
 import { at, last, lowerBound, slice, take } from '../../../engine/kernel/vector';
-import type { EarlierFunctions } from '../../shared/earlier';
+import type { EarlierImplementations } from '../../shared/earlier';
+import { asGuards } from '../../shared/machine/implementations';
 import type { actions } from './actions';
 import { stillHasQuorum } from './broadcast/heartbeat';
 import { applyTxn, emptyTree } from './data/data-tree';
@@ -17,9 +18,8 @@ import {
   resign,
 } from './leader-role';
 import { changeRole, hearLeader, impossible, learnerOf, leave, send } from './learner-role';
-import type { functions } from './machine';
 import { quorumSize } from './quorum-verifier';
-import type { LearnerHandler, Stable } from './state';
+import type { LearnerHandler, ServerContext, Stable } from './state';
 import { because, isInForce, know, persist, persistEpoch, reach, sendPacket, startTimer, type Turn } from './turn';
 import { epochOf, hexZxid, noZxid, shortZxid, startsEpoch, type Zxid } from './zxid';
 
@@ -30,7 +30,7 @@ type Action<E> = (turn: Turn, event: E) => void;
 export const votesWhileWriting = {
   id: 'votes-while-writing',
   lastRevision: 2,
-  functions: <T extends Turn>(later: { readonly lookForLeader: (turn: T) => void }) => ({
+  actions: <T extends Turn>(later: { readonly lookForLeader: (turn: T) => void }) => ({
     lookForLeader: withoutWaiting(later.lookForLeader),
   }),
 };
@@ -39,16 +39,16 @@ export const votesWhileWriting = {
 export const countsAfterEveryEvent = {
   id: 'counts-after-every-event',
   lastRevision: 3,
-  functions: () => ({ hasQuorumOfVotes }),
+  guards: asGuards({ hasQuorumOfVotes }),
 };
 
 /** What servers did in earlier revisions of the engine. Old runs depend on every detail here, so never change it. */
-export const earlierBehaviours: readonly EarlierFunctions<typeof functions>[] = [
-  { id: 'timeouts-by-tick', lastRevision: 1, functions: timeoutsByTick },
-  { id: 'leaves-while-writing', lastRevision: 1, functions: leavesWhileWriting },
-  { id: 'resigns-while-writing', lastRevision: 1, functions: () => ({ giveUpWaiting: resignAtOnce }) },
-  { id: 'exact-truncation', lastRevision: 1, functions: exactTruncation },
-  { id: 'acks-before-epoch', lastRevision: 1, functions: acksBeforeEpoch },
+export const earlierBehaviours: readonly EarlierImplementations<Actions, ServerContext>[] = [
+  { id: 'timeouts-by-tick', lastRevision: 1, actions: timeoutsByTick },
+  { id: 'leaves-while-writing', lastRevision: 1, actions: leavesWhileWriting },
+  { id: 'resigns-while-writing', lastRevision: 1, actions: () => ({ giveUpWaiting: resignAtOnce }) },
+  { id: 'exact-truncation', lastRevision: 1, actions: exactTruncation },
+  { id: 'acks-before-epoch', lastRevision: 1, actions: acksBeforeEpoch },
   votesWhileWriting,
   countsAfterEveryEvent,
 ];

@@ -1,13 +1,17 @@
 import type { Protocol } from '../../../engine/kernel/protocol';
 import { earlierOf } from '../../shared/earlier';
-import { chartEvent, start, step } from '../../shared/machine';
+import { chartEvent } from '../../shared/machine/events';
+import { asActions } from '../../shared/machine/implementations';
+import { start, step } from '../../shared/machine/step';
+import { actions } from './actions';
 import { emptyStable } from './data/database';
 import { earlierBehaviours } from './earlier-behaviours';
 import { auditor } from './invariants';
-import { chartWith, functions, serverChart } from './machine';
 import { withVoters } from './quorum-verifier';
 import { rules } from './rules';
-import type { ServerSnapshot, ZooKeeper, ZooKeeperMilestone } from './state';
+import { serverMachine } from './server-machine';
+import type { ZooKeeper, ZooKeeperMilestone } from './state';
+import { turnOf } from './turn';
 import { writable } from './written';
 
 const milestones: readonly ZooKeeperMilestone[] = [
@@ -15,16 +19,13 @@ const milestones: readonly ZooKeeperMilestone[] = [
   ...(['proposed', 'committed', 'answered', 'quorumLost', 'leaderLost', 'exited'] as const),
 ];
 
-const machinesOf = (chart: typeof serverChart): Pick<Protocol<ZooKeeper>, 'boot' | 'step'> => ({
+const machinesOf = (machine: typeof serverMachine): Pick<Protocol<ZooKeeper>, 'boot' | 'step'> => ({
   boot(input) {
-    const [place, effects] = start(chart, input);
+    const [place, effects] = start(machine, input);
     // Open the election port before the first vote leaves (QuorumCnxManager.Listener).
-    return [place as ServerSnapshot, [{ type: 'listen', channel: 'election', open: true }, ...effects]];
+    return [place, [{ type: 'listen', channel: 'election', open: true }, ...effects]];
   },
-  step(state, event) {
-    const [place, effects] = step(chart, state, chartEvent(event));
-    return [place as ServerSnapshot, effects];
-  },
+  step: (state, event) => step(machine, state, chartEvent(event)),
 });
 
 /** Apache ZooKeeper's agreement: FastLeaderElection, discovery, synchronization, broadcast. */
@@ -35,8 +36,10 @@ export const zookeeper: Protocol<ZooKeeper> = {
   writable,
   milestones,
   auditor,
-  ...machinesOf(serverChart),
+  ...machinesOf(serverMachine),
   withVoters,
   emptyStable: () => emptyStable,
-  earlier: earlierOf(earlierBehaviours, (changed) => machinesOf(chartWith(changed(functions)))),
+  earlier: earlierOf(earlierBehaviours, actions, (earlier, guards) =>
+    machinesOf(serverMachine.provide({ actions: asActions(turnOf, earlier), guards })),
+  ),
 };

@@ -1,14 +1,14 @@
 import type { Dialect } from '../../../engine/kernel/dialect';
 import { processId } from '../../../engine/kernel/ids';
 import { plainDialect } from '../../shared/plain';
-import { definition, type PingPong } from '../model/protocol';
+import { type PingPong, playerMachine } from '../model/player-machine';
 
 const player = (id: number, name: string) => ({ id: processId(id), name, kind: 'player', stable: null }) as const;
 
 const plain = plainDialect<PingPong>(
   { protocol: 'ping-pong', processes: [player(1, 'Ann'), player(2, 'Bob')], config: null },
   {
-    states: Object.keys(definition.states),
+    states: Object.keys(playerMachine.states),
     requests: [{ form: 'ping', example: 'ping', help: 'ping-pong.scenario.help.ping' }],
     expectation: { form: 'PROCESS STATE', example: 'Ann idle', help: 'ping-pong.scenario.help.state' },
   },

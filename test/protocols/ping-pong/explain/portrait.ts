@@ -1,7 +1,7 @@
 import { plainPortrait } from '../../shared/plain';
-import { definition, type PingPong } from '../model/protocol';
+import { type PingPong, playerMachine } from '../model/player-machine';
 
 export const portrait = plainPortrait<PingPong>('ping-pong', {
-  definition,
+  machine: playerMachine,
   families: { PING: 'request', PONG: 'ack' },
 });

@@ -31,12 +31,11 @@ export function observedRun(report: Report, system: System, first = 0): Observed
   const end = Math.min(report.moments.length, first + mostMoments);
   const setup = setupOf(report, system, first, end);
   const protocol = observedProtocol(system.catalogue);
-  const definition = { id: 'observed', states: { replays: {} } };
   const expectation = { form: '', example: '', help: '' };
   const entry = entryOf<Observed>({
     protocol,
     story: observedStory(system.catalogue),
-    portrait: plainPortrait(system.catalogue, { definition, families: { seen: 'vote' } }),
+    portrait: plainPortrait(system.catalogue, { machine: null, families: { seen: 'vote' } }),
     dialect: {
       ...plainDialect<Observed>(setup, { requests: [], expectation, states: [] }),
       isSettled: ({ head }) => entries(head.world.agenda).length === 0,

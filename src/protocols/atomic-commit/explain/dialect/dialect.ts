@@ -1,6 +1,6 @@
 import type { Dialect, Samples } from '../../../../engine/kernel/dialect';
 import { coordinatorNow } from '../../model/processes';
-import { chartFor, threePhaseCommit, twoPhaseCommit } from '../../model/protocol';
+import { machineFor, threePhaseCommit, twoPhaseCommit } from '../../model/protocol';
 import type { AtomicCommit } from '../../model/state';
 import { threePhaseVariants, twoPhaseVariants } from '../../model/variants';
 import { expectationForms, expectationReader } from './expectations';
@@ -27,9 +27,7 @@ const dialectOf = (flavour: Flavour, samples: Samples<AtomicCommit>): Dialect<At
 export const statesOf = ({ variants }: Pick<Flavour, 'variants'>): readonly string[] => [
   ...new Set(
     variants.flatMap((variant) =>
-      (['coordinator', 'participant'] as const).flatMap((kind) =>
-        Object.keys(chartFor(variant, kind).figure.states ?? {}),
-      ),
+      (['coordinator', 'participant'] as const).flatMap((kind) => Object.keys(machineFor(variant, kind).states)),
     ),
   ),
 ];

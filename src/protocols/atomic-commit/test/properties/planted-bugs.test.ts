@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { BootInput, ProcessEvent, Reaction } from '../../../../engine/kernel/protocol';
-import { chartEvent } from '../../../shared/machine';
+import { chartEvent } from '../../../shared/machine/events';
 import type { RecordType } from '../../model/records';
 import type { AtomicCommit, CommitContext, CommitEvent, CommitSnapshot, Variant } from '../../model/state';
 import { chaos, type FaultModel, protocolOf } from './chaos';

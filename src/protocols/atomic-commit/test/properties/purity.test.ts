@@ -3,9 +3,6 @@ import { describe, expect, it } from 'vitest';
 import { freeze, type Recorded, recording } from '../../../../../test/properties/recorded-steps';
 import type { Protocol } from '../../../../engine/kernel/protocol';
 import { eventName } from '../../../../engine/kernel/run';
-import { chartEvent, step } from '../../../shared/machine';
-import { publicMachine } from '../../../shared/test/public-machine';
-import { addressed, chartFor } from '../../model/protocol';
 import type { AtomicCommit, CommitSnapshot } from '../../model/state';
 import { chaos, protocolOf } from './chaos';
 import { allVariants } from './setups';
@@ -23,7 +20,6 @@ function recorded(seeds: readonly number[]): Recorded<AtomicCommit> {
 }
 
 const { boots, steps } = recorded(Array.from({ length: 20 }, (_, i) => i + 1));
-const chartOf = ({ context }: CommitSnapshot) => chartFor(context.config.variant, context.type).chart;
 const stepOf = ({ context }: CommitSnapshot): Protocol<AtomicCommit>['step'] => protocolOf(context.config.variant).step;
 
 describe('a step of atomic commitment', () => {
@@ -34,17 +30,6 @@ describe('a step of atomic commitment', () => {
       steps.map(([{ value, context }, event]) => `${context.config.variant} ${value} ${eventName(event)}`),
     );
     expect(kinds.size).toBeGreaterThan(200);
-  });
-
-  it("is the same as with XState's public function", () => {
-    const theirs = new Map(
-      [...new Set(steps.map(([state]) => chartOf(state)))].map((each) => [each, publicMachine(each)]),
-    );
-    const stepsDiffer = steps.filter(([state, event]) => {
-      const own = addressed(state.context, chartEvent(event));
-      return !isDeepStrictEqual(step(chartOf(state), state, own), theirs.get(chartOf(state))?.step(state, own));
-    });
-    expect(stepsDiffer.length).toBe(0);
   });
 
   it('returns the same result for the same arguments and does not change them', () => {

@@ -1,8 +1,7 @@
 import type { Diagram } from '../../../../engine/kernel/diagram';
 import type { Setup } from '../../../../engine/kernel/world';
 import { diagramOf, type Plan } from '../../../shared/diagram';
-import { definitions } from '../../model/commit/charts';
-import { rolesOf } from '../../model/commit/protocol';
+import { machines, rolesOf } from '../../model/commit/protocol';
 import type { PaxosCommit } from '../../model/commit/state';
 import { acceptor, ballot } from '../diagrams';
 
@@ -50,6 +49,6 @@ export function diagrams({ processes, config }: Setup<PaxosCommit>): readonly Di
   const plans = { participant, leader, acceptor };
   return (['participant', 'leader', 'acceptor'] as const).map((role) => {
     const own = processes.filter(({ kind }) => rolesOf(kind, config).includes(role));
-    return diagramOf(role, definitions[role], own, plans[role]);
+    return diagramOf(role, machines[role], own, plans[role]);
   });
 }

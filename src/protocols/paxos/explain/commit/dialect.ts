@@ -5,7 +5,7 @@ import { nameIn, processOf, type Setup } from '../../../../engine/kernel/world';
 import { invariantFacts, requestFacts } from '../../../shared/facts';
 import { upcoming } from '../../../shared/upcoming';
 import { atEnd, fail, helpIn, meant, processCalled, readNumber, same, type Words } from '../../../shared/words';
-import { definitions } from '../../model/commit/charts';
+import { machines } from '../../model/commit/protocol';
 import type { PaxosCommit } from '../../model/commit/state';
 import { textOf } from '../../model/commit/votes';
 import { hasTriedTwice, hopelessPhase, isInVain } from '../in-vain';
@@ -37,9 +37,7 @@ export const dialect: Dialect<PaxosCommit> = {
   ],
 };
 
-export const states = [
-  ...new Set([definitions.participant, definitions.leader].flatMap((each) => Object.keys(each.states))),
-];
+export const states = [...new Set([machines.participant, machines.leader].flatMap((each) => Object.keys(each.states)))];
 
 function readExpectation(words: Words, setup: Setup<PaxosCommit>): Read {
   const names = setup.processes.map(({ name }) => name);

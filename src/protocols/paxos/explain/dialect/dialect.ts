@@ -4,7 +4,7 @@ import type { Trace } from '../../../../engine/kernel/trace';
 import { isRunning, processOf, type Setup } from '../../../../engine/kernel/world';
 import { upcoming } from '../../../shared/upcoming';
 import { atEnd, fail, helpIn, meant, processCalled, same, type Words } from '../../../shared/words';
-import { definitions } from '../../model/charts';
+import { machines } from '../../model/protocol';
 import type { Paxos } from '../../model/state';
 import { chosenIn, contextOf, type Member, phaseOf, stableOf } from '../group';
 import { isInVain } from '../in-vain';
@@ -37,7 +37,7 @@ export const dialectOf = <P extends Paxos>(
   samples: { message: 'Prepare', answer: 'Promise', timer: 'retry', milestone: 'learned' },
 });
 
-export const phases: readonly string[] = Object.keys(definitions.proposer.states);
+export const phases: readonly string[] = Object.keys(machines.proposer.states);
 
 export const dialect: Dialect<Paxos> = dialectOf({ readSetup, writeSetup }, phases);
 

@@ -1,7 +1,7 @@
 import type { Diagram } from '../../../../engine/kernel/diagram';
 import type { Setup } from '../../../../engine/kernel/world';
 import type { Plan } from '../../../shared/diagram';
-import { definitions } from '../../model/fast/charts';
+import { machines } from '../../model/fast/protocol';
 import type { FastPaxos } from '../../model/fast/state';
 import { ballot, diagramsOfRoles } from '../diagrams';
 
@@ -40,4 +40,4 @@ const proposer: Plan = {
 };
 
 export const diagrams = ({ processes }: Setup<FastPaxos>): readonly Diagram[] =>
-  diagramsOfRoles(definitions, processes, proposer);
+  diagramsOfRoles(machines, processes, proposer);

@@ -1,7 +1,7 @@
 import type { Dialect, Read } from '../../../../engine/kernel/dialect';
 import type { Setup } from '../../../../engine/kernel/world';
 import { checkKeys, type Field, fieldOf, isRecord, oneOf, wholeNumber } from '../../../shared/fields';
-import { definitions } from '../../model/fast/charts';
+import { machines } from '../../model/fast/protocol';
 import { doFastMeet, namedSizes } from '../../model/fast/quorums';
 import { rules } from '../../model/fast/rules';
 import { type FastConfig, type FastPaxos, recoveries } from '../../model/fast/state';
@@ -82,7 +82,7 @@ function writeSetup(setup: Setup<FastPaxos>) {
   };
 }
 
-export const phases: readonly string[] = Object.keys(definitions.proposer.states);
+export const phases: readonly string[] = Object.keys(machines.proposer.states);
 
 /** What Fast Paxos adds to the scenario language. */
 export const dialect: Dialect<FastPaxos> = dialectOf({ readSetup, writeSetup }, phases);

@@ -1,7 +1,7 @@
 import type { Diagram } from '../../../../engine/kernel/diagram';
 import type { Setup } from '../../../../engine/kernel/world';
 import { diagramOf, type Plan } from '../../../shared/diagram';
-import { definition } from '../../model/multi/protocol';
+import { serverMachine } from '../../model/multi/server-machine';
 import type { MultiPaxos } from '../../model/multi/state';
 
 const server: Plan = {
@@ -24,5 +24,5 @@ const server: Plan = {
 };
 
 export const diagrams = ({ processes }: Setup<MultiPaxos>): readonly Diagram[] => [
-  diagramOf('server', definition, processes, server),
+  diagramOf('server', serverMachine, processes, server),
 ];

@@ -1,11 +1,15 @@
 import type { Effect, ProcessEvent, Protocol, Reaction } from '../../../../engine/kernel/protocol';
-import { chartEvent } from '../../../shared/machine';
-import { startCharts, stepCharts } from '../roles';
-import { charts } from './charts';
+import { chartEvent } from '../../../shared/machine/events';
+import { startRoles, stepRoles } from '../roles';
+import { acceptorMachine } from './acceptor-machine';
 import { auditor } from './invariants';
+import { leaderMachine } from './leader-machine';
+import { participantMachine } from './participant-machine';
 import { rules } from './rules';
 import type { CommitConfig, CommitSnapshot, PaxosCommit, Role } from './state';
-import { noteSaved, type Turn } from './turn';
+
+/** The machine of each role. A process can have several. */
+export const machines = { participant: participantMachine, leader: leaderMachine, acceptor: acceptorMachine };
 
 export const firstBalance = 100;
 
@@ -34,7 +38,7 @@ export const paxosCommit: Protocol<PaxosCommit> = {
     'saved',
   ],
   auditor,
-  boot: (input) => startCharts(charts, rolesOf(input.kind, input.config), input),
+  boot: (input) => startRoles(machines, rolesOf(input.kind, input.config), input),
   step,
   emptyStable: ({ participants }) => ({
     ...{ balance: firstBalance, redo: null, vote: null, outcome: null },
@@ -46,12 +50,7 @@ function step(state: CommitSnapshot, event: ProcessEvent<PaxosCommit>): Reaction
   const { self } = state.context;
   if (event.kind === 'request' && state.places.participant === undefined)
     return [state, [{ type: 'reply', request: event.id, result: { error: 'NOTAPARTICIPANT', value: null } }]];
-  const turn: Turn = { context: state.context, effects: [] };
-  const named = chartEvent<PaxosCommit>(event);
-  if (named.kind === 'synced') noteSaved(turn, named);
-  const saved = turn.context === state.context ? state : { ...state, context: turn.context };
-  let [next, effects]: Reaction<PaxosCommit> = stepCharts(charts, saved, named);
-  effects = [...turn.effects, ...effects];
+  let [next, effects]: Reaction<PaxosCommit> = stepRoles(machines, state, chartEvent<PaxosCommit>(event));
   // A leader that is an acceptor too needs no network to talk to itself.
   const isOwn = (effect: Effect<PaxosCommit>) => effect.type === 'send' && effect.to === self;
   const own = effects.filter(isOwn);

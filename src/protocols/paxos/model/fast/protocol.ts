@@ -2,9 +2,14 @@ import type { Protocol } from '../../../../engine/kernel/protocol';
 import { auditor } from '../invariants';
 import { paxos } from '../protocol';
 import { behaviourOfRoles } from '../roles';
-import { charts } from './charts';
+import { acceptorMachine } from './acceptor-machine';
+import { learnerMachine } from './learner-machine';
+import { proposerMachine } from './proposer-machine';
 import { rules } from './rules';
 import type { FastPaxos } from './state';
+
+/** The machine of each role. A process can have several. */
+export const machines = { proposer: proposerMachine, acceptor: acceptorMachine, learner: learnerMachine };
 
 /** Fast Paxos: proposers send their values straight to the acceptors, which saves one message delay. */
 export const fastPaxos: Protocol<FastPaxos> = {
@@ -13,6 +18,6 @@ export const fastPaxos: Protocol<FastPaxos> = {
   emptyStable: paxos.emptyStable,
   rules,
   auditor,
-  ...behaviourOfRoles(charts),
+  ...behaviourOfRoles(machines),
   milestones: ['prepared', 'promised', 'opened', 'collided', 'proposed', 'accepted', 'learned'],
 };

@@ -1,6 +1,6 @@
 import type { ProcessId, RequestId } from '../../../../engine/kernel/ids';
 import type { PersistentMap } from '../../../../engine/kernel/persistent-map';
-import type { ChartEvent } from '../../../shared/machine';
+import type { ChartEvent } from '../../../shared/machine/events';
 import type { Knowledge } from '../../../shared/turn';
 import type { Quorums } from '../quorums';
 import type { Role } from '../state';

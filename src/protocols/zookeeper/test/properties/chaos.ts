@@ -7,7 +7,7 @@ import { at } from '../../../../engine/kernel/vector';
 import { isRunning, type Setup } from '../../../../engine/kernel/world';
 import { type Dice, diceOf } from '../../../shared/test/dice';
 import { placeOf, type Server } from '../../explain/ensemble';
-import type { ServerEvent } from '../../model/machine';
+import type { ServerEvent } from '../../model/guards';
 import type { SafetyRule } from '../../model/rules';
 import type { ZooKeeper, ZooKeeperMilestone } from '../../model/state';
 import { drawEnsemble } from './ensembles';

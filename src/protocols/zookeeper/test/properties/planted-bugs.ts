@@ -2,7 +2,7 @@ import type { ProcessEvent, Protocol } from '../../../../engine/kernel/protocol'
 import { eventName } from '../../../../engine/kernel/run';
 import { take } from '../../../../engine/kernel/vector';
 import { isRead } from '../../model/broadcast/requests';
-import type { ServerEvent } from '../../model/machine';
+import type { ServerEvent } from '../../model/guards';
 import { zookeeper } from '../../model/protocol';
 import type { SafetyRule } from '../../model/rules';
 import type {

@@ -2,9 +2,6 @@ import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, it } from 'vitest';
 import { freeze, type Recorded, recording } from '../../../../../test/properties/recorded-steps';
 import { eventName } from '../../../../engine/kernel/run';
-import { chartEvent, start, step } from '../../../shared/machine';
-import { publicMachine } from '../../../shared/test/public-machine';
-import { serverChart } from '../../model/machine';
 import { zookeeper } from '../../model/protocol';
 import type { ServerSnapshot, ZooKeeper } from '../../model/state';
 import { chaos } from './chaos';
@@ -29,16 +26,6 @@ describe('a step of a server', () => {
     expect(steps.length).toBeGreaterThan(5000);
     const kinds = new Set(steps.map(([{ value }, event]) => `${JSON.stringify(value)} ${eventName(event)}`));
     expect(kinds.size).toBeGreaterThan(60);
-  });
-
-  it("equals the step of XState's public functions", () => {
-    const theirs = publicMachine(serverChart);
-    const stepsDiffer = ([state, event]: StepOf) => {
-      const own = chartEvent(event);
-      return !isDeepStrictEqual(step(serverChart, state, own), theirs.step(state, own));
-    };
-    expect(differing(steps, stepsDiffer)).toBe(0);
-    expect(differing(boots, (input) => !isDeepStrictEqual(start(serverChart, input), theirs.start(input)))).toBe(0);
   });
 
   it('is pure: equal arguments give equal results and do not change', () => {
