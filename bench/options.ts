@@ -5,6 +5,7 @@ export const usualGroups = [
   'checker',
   'memory',
   'seek',
+  'waits',
   'trace',
   'command',
   'logs',
@@ -36,7 +37,7 @@ export interface Options {
   readonly isQuick: boolean;
   /** Also writes the results to this JSON file. */
   readonly json: string | null;
-  /** The built page of another version, which the group `acts` measures in turn with this one. */
+  /** A built checkout of another version, which some groups measure in turn with this one. */
   readonly against?: string;
 }
 

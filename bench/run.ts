@@ -3,7 +3,7 @@
 
 import { writeFileSync } from 'node:fs';
 import { availableParallelism, cpus, loadavg } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { projectRoot } from '../scripts/dependencies.mjs';
 import { buildChild, buildPage, withTemporaryFolder } from './build';
 import { type Figure, isReached } from './figures';
@@ -34,6 +34,7 @@ import { seekFigures } from './groups/seek';
 import { sizeFigures } from './groups/size';
 import { traceFigures } from './groups/trace';
 import { treeFigures } from './groups/tree';
+import { waitFigures } from './groups/waits';
 import { inChild } from './in-child';
 import { type GroupName, type Options, readOptions, usage } from './options';
 import { number, table } from './table';
@@ -45,6 +46,7 @@ const groups: Readonly<Record<GroupName, (bench: Bench) => Promise<readonly Figu
   checker: checkerFigures,
   memory: memoryFigures,
   seek: seekFigures,
+  waits: waitFigures,
   trace: traceFigures,
   command: commandFigures,
   logs: logFigures,
@@ -74,7 +76,7 @@ async function run({ groups: wanted, isQuick, json, against }: Options): Promise
     let dist: Promise<string> | null = null;
     const bench: Bench = {
       ...{ root: projectRoot, isQuick, folder },
-      against,
+      against: against && resolve(against),
       page: () => (dist ??= buildPage(projectRoot, join(folder, 'dist'))),
       measure: (task, input) => inChild(program, task, input),
       say: (text) => process.stderr.write(`${text} ...\n`),

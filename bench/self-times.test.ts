@@ -38,7 +38,7 @@ describe('the part of the program', () => {
     ['(garbage collector)', '', 'garbage collection'],
     ['memo', 'node_modules/xstate/dist/StateMachine.esm.mjs', 'XState'],
     ['push', 'src/engine/kernel/vector.mjs', 'kernel'],
-    ['step', 'src/protocols/shared/machine.mjs', 'bridge to XState'],
+    ['step', 'src/protocols/shared/machine/step.mjs', 'bridge to XState'],
     ['audit', 'src/protocols/zookeeper/model/invariants.mjs', 'invariants'],
     ['know', 'src/protocols/zookeeper/model/turn.mjs', 'ZooKeeper'],
     ['set', '', 'JavaScript engine'],

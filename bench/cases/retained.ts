@@ -1,3 +1,4 @@
+import { withoutWorldCache } from '../../src/engine/kernel/world-cache';
 import { clusterOf, driven, elected } from '../cluster';
 import { collectGarbage } from '../gc-pauses';
 
@@ -5,10 +6,11 @@ export function measureRetained({ servers, steps }: { readonly servers: number; 
   const setup = clusterOf(servers);
   // The first run leaves compiled code in memory. It does not belong to the trace.
   driven(elected(setup), steps / 10);
-  const before = heapAfterCollection();
+  const before = withoutWorldCache(heapAfterCollection);
   const trace = driven(elected(setup), steps);
-  const after = heapAfterCollection();
-  return { steps: trace.steps.length, bytesPerStep: (after - before) / trace.steps.length };
+  const cached = heapAfterCollection();
+  const after = withoutWorldCache(heapAfterCollection);
+  return { steps: trace.steps.length, bytesPerStep: (after - before) / trace.steps.length, cacheBytes: cached - after };
 }
 
 export function heapAfterCollection(): number {

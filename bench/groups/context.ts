@@ -4,7 +4,7 @@ export interface Bench {
   readonly root: string;
   readonly isQuick: boolean;
   readonly folder: string;
-  /** The built page of another version. */
+  /** A built checkout of another version. */
   readonly against?: string;
   /** Builds the page when a group first needs it, and returns its folder. */
   page(): Promise<string>;

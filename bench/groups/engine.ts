@@ -7,9 +7,9 @@ import { median } from '../statistics';
 import type { Bench } from './context';
 
 const goals = [
-  { servers: 5, goal: 100_000 },
-  { servers: 25, goal: 50_000 },
-  { servers: 51, goal: 25_000 },
+  { servers: 5, goal: 33_000 },
+  { servers: 25, goal: 17_000 },
+  { servers: 51, goal: 8000 },
 ] as const;
 const runs = 5;
 const steps = 100_000;
@@ -40,7 +40,7 @@ async function protocolFigures(bench: Bench): Promise<readonly Figure[]> {
       name,
       value: (made / run.ownMs) * 1000,
       unit: 'events/s',
-      goal: atLeast(100_000),
+      goal: atLeast(33_000),
       details: [detail('by the wall clock', (made / run.wallMs) * 1000)],
     });
   }

@@ -7,10 +7,19 @@ export async function memoryFigures(bench: Bench): Promise<readonly Figure[]> {
   const figures: Figure[] = [];
   for (const servers of [5, 25, 51]) {
     bench.say(`memory, ${servers} servers`);
-    const { bytesPerStep } = await bench.measure('retained', { servers, steps });
+    const { bytesPerStep, cacheBytes } = await bench.measure('retained', { servers, steps });
     figures.push({
       ...{ group: `memory: kept a step, ${number(steps)} steps`, name: `${servers} servers`, value: bytesPerStep },
       ...{ unit: 'bytes', goal: servers === 5 ? atMost(1000) : null, details: [] },
+    });
+    const group = 'memory: the cache of recent worlds';
+    figures.push({
+      group,
+      name: `${servers} servers`,
+      value: cacheBytes / 1e6,
+      unit: 'MB',
+      goal: atMost(10),
+      details: [],
     });
   }
   for (const protocol of ['zookeeper', 'raft'])

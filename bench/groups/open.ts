@@ -1,5 +1,6 @@
+import { join } from 'node:path';
 import type { Page } from '@playwright/test';
-import { detail, type Figure } from '../figures';
+import { atMost, detail, type Figure } from '../figures';
 import { pictureMs, watchForPicture } from '../page/first-picture';
 import { closePage, type Pages, withBrowser } from '../page/served';
 import { stepNumber } from '../page/stage';
@@ -43,7 +44,28 @@ export async function openFigures(bench: Bench): Promise<readonly Figure[]> {
       },
       details: [detail('the first time', engine.firstMs, 'ms')],
     },
+    ...(bench.against === undefined ? [] : [{ group, ...(await compared(bench, bench.against, lesson)) }]),
   ];
+}
+
+async function compared({ root, page, isQuick }: Bench, against: string, link: Shared): Promise<Omit<Figure, 'group'>> {
+  const [ours, theirs]: [number[], number[]] = [[], []];
+  await withBrowser(root, await page(), (own) =>
+    withBrowser(root, join(against, 'dist'), async (other) => {
+      for (let visit = 0; visit < (isQuick ? 1 : visits); visit++) {
+        ours.push(...(await visited(own, 1, link)));
+        theirs.push(...(await visited(other, 1, link)));
+      }
+    }),
+  );
+  const name = 'in the page, against the other version';
+  return {
+    name,
+    value: median(ours) / median(theirs),
+    unit: 'times',
+    goal: atMost(1.2),
+    details: [detail('the other', median(theirs), 'ms')],
+  };
 }
 
 /** Measures visits with an empty cache. */
