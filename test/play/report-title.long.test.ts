@@ -17,6 +17,7 @@ it.each([
   ['heal-after-win', 'The network heals. S3 leads epoch 2.', 'S3 是 epoch 2 的 Leader。'],
   ['write-during-votes', 'S5 leads epoch 4. “create /a” is lost.', '丢了。'],
   ['transfer-after-split', 'The last transfer aborts.', '最后一笔转账中止了。'],
+  ['forgotten-transfer', 'C restarts. The transfer is lost.', '转账丢了。'],
   ['acts-after-disagreement', /^“.*” is broken in step \d+\. P1 and P2 commit, but P3 aborts\.$/, /^第 \d+ 步.*不成立/],
   ['no-side-has-majority', 'S1 dies. No side has a majority.', '哪一边都不过半。'],
 ])('the title of %s says %s', (name, english, chinese) => {

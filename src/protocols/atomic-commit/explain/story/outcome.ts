@@ -1,6 +1,8 @@
 import type { Sentence } from '../../../../engine/kernel/describe';
+import { inFlight } from '../../../../engine/kernel/intervene';
 import { last } from '../../../../engine/kernel/vector';
 import { transactionId } from '../../model/messages';
+import { contextOf } from '../../model/processes';
 import { decisionIn } from '../../model/records';
 import { type CommitPast, courseOf, decisionsIn } from './course';
 import { say } from './parts';
@@ -15,5 +17,15 @@ export function outcome(past: CommitPast): Sentence | null {
   if (course === null) return sentence(newest.outcome?.type === 'lost' ? 'lost' : 'queued');
   const saved = processes.flatMap(({ disk }) => decisionIn(disk.stable.log, transactionId(course.tx)) ?? []);
   const [decision = 'open', other] = new Set([...saved, ...decisionsIn(course).values()]);
+  if (decision === 'open' && isForgotten(past, course.tx)) return sentence('lost');
   return other === undefined ? sentence(decision) : null;
 }
+
+/** No memory, disk or message has the transaction, so it will never be decided. A paused process can still have a message waiting. */
+const isForgotten = ({ head: { world } }: CommitPast, tx: number): boolean =>
+  world.processes.every(
+    (each) =>
+      each.status !== 'paused' &&
+      contextOf(each)?.tx !== tx &&
+      each.disk.stable.log.every((record) => record.tx !== tx),
+  ) && !inFlight(world).some(({ parcel }) => parcel.type === 'message' && parcel.message.tx === tx);
