@@ -57,7 +57,7 @@ it('tries every protocol', () => {
 });
 
 it.each(setups)('with %s, random presses are told truly, and Restore all brings service back', async (setup) => {
-  for (const seed of seedsOf(2)) expectTruthAndRecovery(await afterRandomPresses(setup, seed), seed);
+  for (const seed of seedsOf(4)) expectTruthAndRecovery(await afterRandomPresses(setup, seed), seed);
 });
 
 it.each(setups)('with %s, faults during a recovery are told truly, and Restore all brings service back', (setup) => {
