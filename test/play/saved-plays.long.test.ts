@@ -25,6 +25,7 @@ it.each([
   ['earlier-transfer', 'P3 aborts an earlier transfer and unlocks its row. C has no record'],
   ['presumed-answer', 'All three have aborted. C has no record of the transfer, so it has answered abort.'],
   ['only-the-leader-knew', 'x = 2 is committed, and all before it. It has survived from term 1. S3 has committed'],
+  ['commit-never-arrives', 'S4 leads epoch 2. Write 1.1 has survived.'],
   ['one-lost-one-survives', 'x = 3 is lost. x = 2 has survived'],
   ['only-the-proposer-knew', 'S2 knows that v is chosen'],
 ])('the story of %s rests on “%s”', (name, rest) => expect(told(name).rest).toContain(rest));

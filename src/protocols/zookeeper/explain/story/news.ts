@@ -18,6 +18,7 @@ import { sharedLength } from './committed';
 import { best, hasCounted, votersUp } from './election-claims';
 import { fateOfWrites } from './fate';
 import { faults } from './faults';
+import { inheritedWrite } from './inherited-write';
 import { hasKeptWrite } from './kept-write';
 import type { Claim } from './kinds';
 import { lostRequestsClaim } from './lost-requests';
@@ -274,7 +275,8 @@ function serving({ past, step, world, actor }: Event): Claim | null {
   const first = !isLate && isFirst(leader);
   const isCopied = isLogCopied(world.setup.rulesOff) && !hasKeptWrite(past, id);
   const fate = first || isLate || !isCopied ? null : fateOfWrites(past, step.index, leader);
-  const because = first ? say('because.orders') : isCopied ? say('because.serves') : surprise('trustsLog');
+  const copied = inheritedWrite(past, step.index, leader) ?? say('because.serves');
+  const because = first ? say('because.orders') : isCopied ? copied : surprise('trustsLog');
   return claimOf(fate?.kind ?? 'serves', id, fate?.values ?? { name, epoch: role.epoch }, {
     isKey: fate !== null,
     ...(fate === null && { because: isLate ? surprise('oldLeader', { name: nameIn(world, actor) }) : because }),

@@ -93,6 +93,8 @@ const truths: Readonly<Record<string, Truth>> = {
   'because.lateVote': (world, { name, rival }) =>
     hasNewerLog(world, rival, name) || named(world, rival).id > named(world, name).id,
   'because.serves': isLogOnMajority,
+  'because.inherited': (world, values, ...more) =>
+    isLogOnMajority(world, values, ...more) && zxids(world, values.name).includes(values.zxid),
   'because.survives': isLogOnMajority,
   'because.committed': isOnMajority,
   'because.inEveryQuorum': isOnMajority,
