@@ -174,6 +174,14 @@ it.each([
     'claim.counted',
     { name: 'S3', who: 'self' },
   ],
+  [
+    'a count for a candidate that is in a later round',
+    `${lateClient}; seed: 215`,
+    `run 261777us; start C1; S1 create -s /note- x; run 13518us; die S5; run 10397358us; crash S1; run 4553us; crash S4
+    run 3391us; crash C1; run 399us; crash S2; run 9618us; start S1; start S2; start S4; start S5; start C1`,
+    'claim.counted',
+    { name: 'S5', leader: 'S4' },
+  ],
 ])('the story tells the truth about %s', (_, setup, commands, id, values) => {
   const text = `---; ${setup}; ---; ${commands}; run settled`.replaceAll('; ', '\n');
   const script = scriptOf(text, [zookeeperEntry, serviceEntry]);

@@ -5,12 +5,13 @@ import type { Step } from '../../../../engine/kernel/trace';
 import { at, last } from '../../../../engine/kernel/vector';
 import type { World } from '../../../../engine/kernel/world';
 import type { ZooKeeper } from '../../model/state';
+import { placeOf, type Server } from '../ensemble';
 import { actClaim } from './act-claim';
 import { brokenClaim } from './broken-claim';
 import { electionClaim, hasCounted, misledClaim, openingClaim } from './election-claims';
 import type { Claim } from './kinds';
 import { newsWith } from './news';
-import { overviewOf } from './overview';
+import { isChosenBy, overviewOf } from './overview';
 import { dropClaims, lateSyncClaims } from './sync-claims';
 import { tokens } from './tokens';
 import { bannedClaim, cutOffClaim, pendingClaim, retold, strandedClaim } from './write-claims';
@@ -86,10 +87,14 @@ function isNewsOld(past: Past<ZooKeeper>, candidate?: ProcessId): boolean {
   if (news === null || news.step === past.steps.length - 1) return false;
   const { kind, actor, candidate: counted } = news.claim;
   const isOther = candidate !== undefined && kind === 'counted' && counted !== candidate;
-  // A better vote ends the final wait, even if the server cannot adopt it.
+  const { world } = past.head;
+  // A better vote ends the final wait, even if the server cannot adopt it. And the candidate can be in a later round by its end.
+  const stillCounts = (server: Server): boolean =>
+    placeOf(server)?.state === 'LOOKING'
+      ? hasCounted(world, server.id)
+      : counted !== undefined && isChosenBy(world, server.id, counted);
   const isInterrupted =
-    kind === 'counted' &&
-    !past.head.world.processes.some(({ id }) => (id === actor || id === counted) && hasCounted(past.head.world, id));
+    kind === 'counted' && !world.processes.filter(({ id }) => id === actor || id === counted).some(stillCounts);
   return isOther || isInterrupted || situationBefore(past).length > 0;
 }
 
