@@ -187,8 +187,12 @@ export const reachedBy = (world: World<Raft>, id: ProcessId): readonly ProcessId
   votersOf(membersOf(world, id)).filter((each) => areLinked(world, each, id));
 
 /** Whether these servers can decide something. During a joint change, both lists need a majority. */
-export const areEnough = (members: Members, ids: readonly ProcessId[]): boolean =>
-  poll(members, Object.fromEntries(ids.map((id) => [id, true]))) === 'won';
+export function areEnough(members: Members, ids: readonly ProcessId[]): boolean {
+  // The story asks this for each server in each step, and `Object.fromEntries` is slow with numbers as keys.
+  const votes: Record<number, boolean> = {};
+  for (const id of ids) votes[id] = true;
+  return poll(members, votes) === 'won';
+}
 
 /** Whether a server can exchange messages with a majority. Otherwise it cannot win an election. */
 export const reachesMajority = (world: World<Raft>, id: ProcessId): boolean =>

@@ -78,6 +78,7 @@ function beyondFirst(world: World<ZooKeeper>, ids: readonly ProcessId[]): Proces
   const reached = ids.slice(0, 1);
   let beyond = ids.slice(1);
   for (const from of reached) {
+    if (beyond.length === 0) break;
     reached.push(...beyond.filter((id) => !isCut(world, from, id)));
     beyond = beyond.filter((id) => isCut(world, from, id));
   }
