@@ -53,7 +53,7 @@ describe('a run that is written out', () => {
 
   it('keeps the last news before an act, and leaves out earlier ones', () => {
     const texts = textsOf(rowsOf('zookeeper', 'current-epoch-last')).join('\n');
-    expect(texts).toMatch(/already have its log.*\n.*S3 leads epoch 2/);
+    expect(texts).toMatch(/has checked have its log.*\n.*S3 leads epoch 2/);
     expect(texts).not.toContain('S3 is elected');
   });
 

@@ -48,7 +48,7 @@ expect invariants hold`);
 
 it.each([
   [['session', 'C1'], 1, 'scenario.endOfLine'],
-  [['increment'], 1, 'raft.scenario.text 100'],
+  [['increment'], 1, 'scenario.requestLike increment x'],
   [['increment', 'x', 'by', '2'], 2, 'scenario.word as'],
   [['increment', 'x', 'as'], 3, 'raft.scenario.client'],
   [['increment', 'x', 'as', 'S1', '1'], 3, 'raft.scenario.client'],

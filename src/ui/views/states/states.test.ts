@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { createMachine } from 'xstate';
 import { deathIn } from '../../../engine/kernel/diagram';
 import { diagramOf } from '../../../protocols/shared/diagram';
 import { figureNow } from './figure-now';
@@ -19,7 +20,7 @@ const definition = {
   },
 };
 const wording = { name: (id) => id, cause: (cause) => cause };
-const diagram = diagramOf('lamp', definition, [{ id: 1 }]);
+const diagram = diagramOf('lamp', createMachine(definition), [{ id: 1 }]);
 const [figure] = sheetsOf([diagram], { width: 900, height: 240 }, wording)[0].figures;
 const { arrows, states } = figure.drawing;
 
