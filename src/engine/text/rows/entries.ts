@@ -1,9 +1,7 @@
 import { cutAt, flat, isSign, isWhole, type Token, type Tokens, textOf, tokensIn, wordList } from '../line-tokens';
 import { halfWidth } from '../typed-signs';
+import { gap } from './gap';
 import { columnOf, isNothing, isUnit } from './vocabulary';
-
-/** The word for a position without an entry. */
-export const gap = '-';
 
 /** ASCII signs, except in double quotes. */
 export const plain = (text: string): string =>

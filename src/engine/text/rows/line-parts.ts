@@ -1,6 +1,7 @@
 import { isSign, type Token, type Tokens, textOf, tokensIn, wordList } from '../line-tokens';
-import { gap, isBar, isEmptyEntry, isEntry, isRemark, isSquare } from './entries';
+import { isBar, isEmptyEntry, isEntry, isRemark, isSquare } from './entries';
 import { cutFields, type Field, holdsEntries } from './fields';
+import { gap } from './gap';
 import type { Line } from './lines';
 import { isColon, isKnownName, type Name, nameAt } from './names';
 import { marksIn, nonVoter, type ServerMarks } from './server-marks';

@@ -1,6 +1,7 @@
 import { cutAt, isSign, isWhole, splitAt, type Token, type Tokens, textOf, tokensIn } from '../line-tokens';
-import { gap, isBar, isCounting, isEmptyEntry, isEntry } from './entries';
+import { isBar, isCounting, isEmptyEntry, isEntry } from './entries';
 import { holdsEntries } from './fields';
+import { gap } from './gap';
 import { type Line, withoutMarks } from './lines';
 import { isColon, nameAt } from './names';
 import { isFlag } from './server-marks';

@@ -1,6 +1,6 @@
 import type { Problem } from '../../../../engine/kernel/dialect';
 import type { CardField, CardGroup, StartBoard, TypedCard } from '../../../../engine/kernel/start-board';
-import { gap } from '../../../../engine/text/rows/entries';
+import { gap } from '../../../../engine/text/rows/gap';
 import { boardOf, highestOf, namesOf, unlessDefault } from '../../../shared/board';
 import type { MultiPaxos } from '../../model/multi/state';
 import type { Paxos, Proposal } from '../../model/state';

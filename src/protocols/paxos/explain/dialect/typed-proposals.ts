@@ -1,6 +1,7 @@
 import type { LogNotation, ReadLog, TypedLog } from '../../../../engine/kernel/start-board';
 import { cutAt, textOf, tokensIn } from '../../../../engine/text/line-tokens';
-import { gap, isRemark, wordsIn } from '../../../../engine/text/rows/entries';
+import { isRemark, wordsIn } from '../../../../engine/text/rows/entries';
+import { gap } from '../../../../engine/text/rows/gap';
 import type { Proposal } from '../../model/state';
 
 /** Only words such as `acceptor` tell proposals from the terms and commands of Raft. */

@@ -1,7 +1,7 @@
 import type { Read } from '../../../../engine/kernel/dialect';
 import { duration, milliseconds, type ProcessId, processId } from '../../../../engine/kernel/ids';
 import type { Setup } from '../../../../engine/kernel/world';
-import { gap } from '../../../../engine/text/rows/entries';
+import { gap } from '../../../../engine/text/rows/gap';
 import {
   checkKeys,
   elements,

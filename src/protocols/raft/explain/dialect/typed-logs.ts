@@ -1,6 +1,7 @@
 import type { Sentence } from '../../../../engine/kernel/describe';
 import type { Headings, LogNotation, ReadLogs, TypedLog } from '../../../../engine/kernel/start-board';
-import { cutRemarks, gap, hasGroupedDigits, withoutBullets, wordsIn } from '../../../../engine/text/rows/entries';
+import { cutRemarks, hasGroupedDigits, withoutBullets, wordsIn } from '../../../../engine/text/rows/entries';
+import { gap } from '../../../../engine/text/rows/gap';
 import { withCommandsCompared, withWholeCommands } from './typed-commands';
 import { entriesIn, hasTuples, type TypedEntry } from './typed-entries';
 
