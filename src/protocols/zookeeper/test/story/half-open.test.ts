@@ -8,11 +8,16 @@ describe('the story of a ZooKeeper run in which answers are missing', () => {
 
   it('says that nobody can reach the winner, and ends with the conclusion', () => {
     const said = toldIn(...cut, 'run 40s');
+    const conclusion = ['Who leads?', 'No side has a majority, so no server can lead.', 'A leader needs three votes.'];
     const elected = said.indexOf('S5 is elected, but does not know it yet.');
-    expect(said[elected - 1]).toBe('It waits a moment, in case a better vote is still on its way.');
+    // The count changes nothing, so the conclusion returns after it.
+    expect(said.slice(elected - 4, elected)).toEqual([
+      'It waits a moment, in case a better vote is still on its way.',
+      ...conclusion,
+    ]);
     expect(said.slice(elected + 1)).toEqual([
       'Others follow it in vain. Too few votes have reached it.',
-      ...['Who leads?', 'No side has a majority, so no server can lead.', 'A leader needs three votes.'],
+      ...conclusion,
     ]);
   });
 
