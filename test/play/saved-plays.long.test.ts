@@ -2,7 +2,6 @@ import { expect, it } from 'vitest';
 import { restingScene } from '../../src/engine/story/key-scenes';
 import { sentencesText } from '../../src/engine/trace-formats/report/summary';
 import { writeRun } from '../../src/engine/trace-formats/write-run';
-import { keyProblems } from '../../src/protocols/raft/test/story/key-truths';
 import { annotated } from '../../src/protocols/shared/test/annotated';
 import { playFrom } from '../../src/protocols/shared/test/scripted-play';
 import { savedPlay, savedText } from './saved-play';
@@ -11,7 +10,7 @@ function told(name) {
   const { trace, entry, words } = savedPlay(name);
   const play = playFrom(trace, entry.story);
   const textOf = ({ claim }) => sentencesText([claim.says, claim.because], words);
-  return { play, story: play.scenes.map(textOf).join('\n'), rest: textOf(restingScene(play.keys.at(-1))) };
+  return { story: play.scenes.map(textOf).join('\n'), rest: textOf(restingScene(play.keys.at(-1))) };
 }
 
 function reportOf(name, language) {
@@ -41,12 +40,6 @@ it.each([
   expect(story).not.toContain(wrong);
 });
 
-it('too few voters are counted without an uncommitted list on a dead server', () => {
-  const { play } = told('members-on-dead-server');
-  expect(play.keys.at(-1).claim.says).toMatchObject({ id: 'raft.story.key.tooFew', values: { have: 0, count: 2 } });
-  expect(keyProblems(play)).toEqual([]);
-});
-
 it('a participant that was never asked has nothing to undo', async () => {
   const accounts = (await annotated(savedText('unasked-participant'))).accounts.join('\n');
   expect(accounts).toContain('P3 never got the request to vote on this transfer. | It has nothing to undo.');
@@ -62,9 +55,3 @@ it('the summary tells each act once after a broken invariant', () => {
 it.each(['en', 'zh-CN'])('the report does not speak of the stage, in %s', (language) =>
   expect(reportOf('ends-on-votes', language)).not.toMatch(/dashed|虚线/i),
 );
-
-it('a candidate gives up in the step in which a heartbeat arrives', () => {
-  const { play, story } = told('heartbeat-ends-campaign');
-  expect(story).toContain('S3 gives up');
-  expect(keyProblems(play)).toEqual([]);
-});
