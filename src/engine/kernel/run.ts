@@ -194,7 +194,8 @@ export function worldAt<P extends ProtocolTypes>(trace: Trace<P>, index: number)
   if (cached) return cached.after;
   const first = index + 1 - ((index + 1) % frameInterval);
   let { world } = momentAt(trace, first - 1);
-  for (const step of slice(trace.steps, first, index + 1)) world = worldAfter(trace, world, step);
+  // Not cached: no caller has asked for the worlds on the way, and keeping them makes the garbage collector pause longer.
+  for (const step of slice(trace.steps, first, index + 1)) world = repeatStep(trace, world, step);
   return world;
 }
 
