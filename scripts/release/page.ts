@@ -93,6 +93,12 @@ export const gradebookOn = async (page: Page): Promise<string> =>
 export async function dropFile(page: Page, name: string, text: string): Promise<void> {
   await page.locator('html[data-kept]').waitFor();
   const title = await page.title();
+  await drop(page, name, text);
+  await page.waitForFunction((before) => document.title !== before, title);
+}
+
+/** Only drops the file. */
+export async function drop(page: Page, name: string, text: string): Promise<void> {
   const dataTransfer = await page.evaluateHandle(
     (file) => {
       const data = new DataTransfer();
@@ -102,7 +108,6 @@ export async function dropFile(page: Page, name: string, text: string): Promise<
     { name, text },
   );
   await page.dispatchEvent('body', 'drop', { dataTransfer });
-  await page.waitForFunction((before) => document.title !== before, title);
 }
 
 /** Opens the list of saved runs, and returns the button of each. */

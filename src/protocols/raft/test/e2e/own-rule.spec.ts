@@ -1,6 +1,7 @@
 import { violationsIn } from '../../../../../e2e/accessibility';
 import { openPage } from '../../../../../e2e/ensemble-page';
 import { expect, test } from '../../../../../e2e/test';
+import { drop } from '../../../../../scripts/release/page';
 import { packLecture } from '../../../../features/lecture/model/lecture-link';
 
 const vote = (line) => `function grantsVote({ candidate, votedFor, theirs, mine }) {
@@ -13,18 +14,6 @@ const setupWith = (source) => JSON.stringify({ protocol: 'raft', servers: 3, cod
 const scenarioWith = (source) => `---\n${setupWith(source)}\n---\nrun 1s\n`;
 const press = (page, name) => page.getByRole('button', { name }).click();
 const consent = (page) => page.getByRole('dialog', { name: 'This run contains code' });
-
-async function drop(page, name, text) {
-  const dataTransfer = await page.evaluateHandle(
-    (file) => {
-      const data = new DataTransfer();
-      data.items.add(new File([file.text], file.name));
-      return data;
-    },
-    { name, text },
-  );
-  await page.dispatchEvent('body', 'drop', { dataTransfer });
-}
 
 test('a student lets the longer log win, loses an entry, mends the rule and sends the run', async ({ page }) => {
   await page.goto('/#scenario=raft-election&view=algorithm');
