@@ -4,20 +4,27 @@ import { runnerImport } from 'vite';
 const source = fileURLToPath(new URL('../src/ui/layout/page-styles.ts', import.meta.url));
 
 /**
- * Writes the numbers of the layout into story.css, so that no style sheet has to repeat them.
+ * Writes the numbers of the layout into story.css, and replaces the names of media queries, so that no style sheet has to repeat them.
  * @type {() => import('vite').Plugin}
  */
 export function pageStyles() {
+  /** @type {Promise<{ module: typeof import('../src/ui/layout/page-styles'), dependencies: string[] }> | undefined} */
+  let loading;
   return {
     name: 'page-styles',
     enforce: 'pre',
+    watchChange() {
+      loading = undefined;
+    },
     transform: {
-      filter: { id: /\/src\/ui\/layout\/story\.css$/ },
-      async handler(styles) {
-        /** @type {{ module: typeof import('../src/ui/layout/page-styles'), dependencies: string[] }} */
-        const { module, dependencies } = await runnerImport(source, { configFile: false, logLevel: 'error' });
+      filter: { id: /\/src\/.*\.css$/ },
+      async handler(styles, id) {
+        const isStory = id.endsWith('/src/ui/layout/story.css');
+        if (!isStory && !/@media[^{]*\(--/.test(styles)) return null;
+        loading ??= runnerImport(source, { configFile: false, logLevel: 'error' });
+        const { module, dependencies } = await loading;
         for (const file of [source, ...dependencies]) this.addWatchFile(file);
-        return { code: module.pageStyles + styles, map: null };
+        return { code: module.expandMediaQueries(isStory ? module.pageStyles + styles : styles), map: null };
       },
     },
   };

@@ -3,21 +3,18 @@ import type { CardHeights, Kind, Measures } from './geometry';
 /** A `half` has a laptop's units and a `projectorHalf` a projector's, in about half the width. */
 export type LayoutKind = Kind | 'half' | 'projectorHalf';
 
-/** The size that each page is designed for, and the room of its header and of the sections at its foot. */
+/** The size that each page is designed for, and the room of its header. */
 export const pageSizes = {
-  laptop: { width: 1440, height: 900, header: 100, foot: 0 },
-  projector: { width: 1280, height: 720, header: 0, foot: 0 },
-  phone: { width: 390, height: 844, header: 60, foot: 48 },
+  laptop: { width: 1440, height: 900, header: 56 },
+  projector: { width: 1280, height: 720, header: 0 },
+  phone: { width: 390, height: 844, header: 44 },
+  sideways: { width: 750, height: 340, header: 44 },
 } as const;
 
-/** Above this width in pixels, only a portrait screen gets the layout of a phone. */
-export const widestPhone = 700;
+export const bottomBarHeight = 48;
 
-/**
- * A wider window of at most this size is a laptop whose user has zoomed in. Scaling the page down would undo the zoom, so it
- * becomes one column that scrolls, and shows this many units at a time.
- */
-export const zoomedWindow = { width: 1000, height: 625, units: { width: 640, height: 400 } } as const;
+/** This share of a unit does not follow the window, so that text grows when the user zooms in. */
+export const fixedShare = 0.25;
 
 /** The cards and the lanes, in the units of the stage. */
 interface StageDesign extends Pick<Measures, 'kind' | 'gap' | 'fullCard' | 'smallestFont'> {

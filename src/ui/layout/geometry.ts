@@ -4,6 +4,13 @@
  */
 export type Kind = 'projector' | 'laptop' | 'phone' | 'compact';
 
+/** The measures of a whole page. Its `height` is that of the window. */
+export interface PageMeasures extends Measures {
+  /** Whether the parts of a phone stand in two columns. */
+  readonly isSideways: boolean;
+  readonly hasBottomBar: boolean;
+}
+
 export interface CardHeights {
   readonly memory: number;
   readonly disk: number;

@@ -1,7 +1,7 @@
 import { factsOfView } from '../../engine/story/view-facts';
 import type { Box } from './box';
 import { designFor } from './design-for';
-import { type Design, type LayoutKind, pageSizes } from './designs';
+import { bottomBarHeight, type Design, type LayoutKind, pageSizes } from './designs';
 import type { Kind, Measures } from './geometry';
 import { type Heights, heightsOf, totalOf, usualLanes, withSummary } from './heights-of';
 import { hasShortcuts, type PartName, type Parts, partNames, type RunBox } from './parts';
@@ -66,10 +66,12 @@ function withShortcuts(rows: Layout['boxes'], design: Design): Layout['boxes'] {
 
 export const bottomOf = ({ top, height }: Box): number => top + height;
 
-/** The room between the header and the foot of a page. A phone scrolls, so its run has the same height in every window. */
-export function pageBox({ kind, width, height }: Pick<Measures, 'kind' | 'width' | 'height'>): Omit<Box, 'left'> {
-  const page = pageSizes[kind === 'compact' ? 'laptop' : kind];
-  return { top: page.header, width, height: (kind === 'phone' ? page.height : height) - page.header - page.foot };
+type PageRoom = Pick<Measures, 'kind' | 'width' | 'height'> & { readonly hasBottomBar?: boolean };
+
+/** The room between the header and the foot of a page. */
+export function pageBox({ kind, width, height, hasBottomBar }: PageRoom): Omit<Box, 'left'> {
+  const { header } = pageSizes[kind === 'compact' ? 'laptop' : kind];
+  return { top: header, width, height: height - header - (hasBottomBar ? bottomBarHeight : 0) };
 }
 
 /** A phone has its texts below the cards, and its controls under the thumb. */

@@ -1,36 +1,29 @@
 import { createContext, use, useMemo, useSyncExternalStore } from 'react';
-import { pageSizes, widestPhone, zoomedWindow } from './designs';
-import type { Kind, Measures } from './geometry';
+import { fixedShare, pageSizes } from './designs';
+import type { Kind, Measures, PageMeasures } from './geometry';
 import { layoutOf } from './layout-of';
 import { stageParts } from './parts';
+import { hasBottomBar, isNarrow, shapeOf, type Viewport } from './window-shapes';
 
-export type { Kind, Measures };
-
-export interface Viewport {
-  readonly width: number;
-  readonly height: number;
-}
+export type { Kind, Measures, PageMeasures, Viewport };
 
 /** The kind of page in a window of this size, and its size in units. Outside a frame, a stage has its usual heights. */
-export function measure({ width, height }: Viewport, isPresenting: boolean): Measures {
-  const isZoomed = !isPresenting && width > widestPhone && width <= zoomedWindow.width && height <= zoomedWindow.height;
-  const isPhone = isZoomed || width <= widestPhone || width < height;
-  const kind = isPhone ? 'phone' : isPresenting ? 'projector' : 'laptop';
-  const page = pageSizes[kind];
-  // A short phone scrolls instead of shrinking its texts.
-  const tallest = isPhone ? Math.max(1, height / page.height) : height / page.height;
-  const unit = isZoomed
-    ? Math.max(1, Math.min(width / zoomedWindow.units.width, height / zoomedWindow.units.height))
-    : Math.min(width / page.width, tallest);
-  const { stage } = layoutOf({ box: { top: page.header, width: width / unit }, kind, parts: stageParts });
-  return { ...stage, height: Math.max(page.height, height / unit) };
+export function measure(viewport: Viewport, isPresenting: boolean): PageMeasures {
+  const shape = shapeOf(viewport);
+  const kind = isPresenting && !isNarrow(viewport) ? 'projector' : shape === 'laptop' ? 'laptop' : 'phone';
+  const isSideways = kind === 'phone' && shape === 'sideways';
+  const page = pageSizes[isSideways ? 'sideways' : kind];
+  const fit = Math.min(viewport.width / page.width, viewport.height / page.height);
+  const unit = kind === 'projector' ? fit : Math.max(kind === 'laptop' ? fit : 1, fixedShare + (1 - fixedShare) * fit);
+  const { stage } = layoutOf({ box: { top: page.header, width: viewport.width / unit }, kind, parts: stageParts });
+  return { ...stage, height: viewport.height / unit, isSideways, hasBottomBar: hasBottomBar(viewport) };
 }
 
 /** The size of the window while the page is rendered to text. */
 export const LikelyViewport = createContext<Viewport>({ width: 1440, height: 900 });
 
 /** `heightOf` changes the height of the window, if the story does not fill it. */
-export function useMeasures(isPresenting: boolean, heightOf = (height: number): number => height): Measures {
+export function useMeasures(isPresenting: boolean, heightOf = (height: number): number => height): PageMeasures {
   const likely = use(LikelyViewport);
   const text = useSyncExternalStore(
     onResize,

@@ -1,8 +1,10 @@
-import { pageSizes, widestPhone, zoomedWindow } from './designs';
+import { bottomBarHeight, fixedShare, pageSizes } from './designs';
 import { edgesOf } from './edges-of';
 import type { Kind } from './geometry';
 import { layoutOf, pageBox } from './layout-of';
 import { stageParts } from './parts';
+
+export { expandMediaQueries } from './window-shapes';
 
 /** An embed keeps a part of the window for its bar. */
 const windowHeight = 'var(--window-height, 100dvh)';
@@ -10,13 +12,19 @@ const windowHeight = 'var(--window-height, 100dvh)';
 const fitting = ({ width, height }: Readonly<Record<'width' | 'height', number>>): string =>
   `min(100vw / ${width}, ${windowHeight} / ${height})`;
 
+/** As in `measure`. */
+function unitOf(name: keyof typeof pageSizes): string {
+  const fit = fitting(pageSizes[name]);
+  if (name === 'projector') return fit;
+  return `max(${name === 'laptop' ? fit : '1px'}, ${fixedShare}px + ${1 - fixedShare} * ${fit})`;
+}
+
 function ruleFor(kind: Kind): string {
   const page = pageSizes[kind === 'compact' ? 'laptop' : kind];
   const box = pageBox({ ...page, kind });
   const view = kind === 'phone' ? null : ({ name: 'states' } as const);
   const properties = {
-    // A short phone scrolls instead of shrinking its texts.
-    '--u': kind === 'phone' ? `min(100vw / ${page.width}, max(1px, ${windowHeight} / ${page.height}))` : fitting(page),
+    '--u': unitOf(kind === 'compact' ? 'laptop' : kind),
     '--page-width': page.width,
     '--page-height': page.height,
     '--header-room': page.header,
@@ -31,8 +39,10 @@ function ruleFor(kind: Kind): string {
  * inline styles. They also place what stands outside a frame, in a `.story` or with `data-edges`.
  */
 export const pageStyles: string = `${(['laptop', 'projector', 'phone', 'compact'] as const).map(ruleFor).join('\n')}
-@media (min-width: ${widestPhone + 1}px) and (max-width: ${zoomedWindow.width}px) and (max-height: ${zoomedWindow.height}px) {
-  .story[data-kind="phone"] { --u: max(1px, ${fitting(zoomedWindow.units)}); }
-  html:root { --type-unit: max(1px, ${fitting(zoomedWindow.units)}); }
+.story { --foot-room: 0; }
+@media (--bottom-bar) { .story { --foot-room: ${bottomBarHeight}; } }
+@media (--sideways) {
+  [data-edges="phone"], .story[data-kind="phone"] { --u: ${unitOf('sideways')}; }
+  html:root { --type-unit: ${unitOf('sideways')}; }
 }
 `;
