@@ -41,8 +41,7 @@ export const leaders = (page: Page): Locator => stage(page).locator('[data-role=
 export const notice = (page: Page): Locator => page.getByTestId('notice');
 export const claim = (page: Page): Locator => page.getByTestId('claim');
 
-/** Shows a view in the band. */
-export const showView = (page: Page, name: string): Promise<void> => page.getByTestId(`view-${name}`).first().click();
+export { showView } from '../scripts/show-view';
 
 /** The number of the step at the playhead; -1 before the first. */
 export async function stepNumber(page: Page): Promise<number> {

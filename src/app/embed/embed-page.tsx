@@ -46,10 +46,10 @@ const columnHeight = 693;
 
 /** The texts are as large as on a projector, because a frame is small. */
 function EmbeddedStory({ has }: { readonly has: (panel: EmbedPanel) => boolean }): JSX.Element | null {
-  const page = useMeasures(true, (height) => height - bar);
+  const page = useMeasures(true, bar);
   const hasLanes = has('tape') || has('diagram');
   const { kind, width } = page;
-  const parts = useRunParts(kind, hasLanes);
+  const parts = useRunParts(kind === 'phone', hasLanes);
   const box = { width, height: kind === 'phone' ? columnHeight : page.height };
   const layout = useLayoutOf({ box, kind, parts: { ...parts, controls: 'slider' } });
   if (has('stage'))

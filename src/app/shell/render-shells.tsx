@@ -5,12 +5,13 @@ import type { Registry } from '../../engine/runs/registry';
 import { createPage } from '../../state/page/create-page';
 import { createPlayer } from '../../state/player/create-player';
 import { beginStory } from '../../state/player/playback/beginning';
+import { usualPhoneWindow } from '../../ui/layout/designs';
 import { LikelyViewport, type Viewport } from '../../ui/layout/measures';
 import { App } from '../app';
 import { firstRegistry } from '../registry';
 
 const viewports: Readonly<Record<string, Viewport>> = {
-  narrow: { width: 390, height: 844 },
+  narrow: usualPhoneWindow,
   wide: { width: 1440, height: 900 },
 };
 

@@ -11,18 +11,20 @@ interface Choice {
   readonly view: ViewName | null;
   /** Whether it was chosen for a run with a main view. A choice in another run must not hide that view. */
   readonly replacesMain: boolean;
+  /** Whether it only stands in for the view that a link did not name. */
+  readonly isImplied: boolean;
   /** The one that the current run names. It shows until the user chooses. */
   readonly ofRun: ViewName | null;
 }
 
-const store = createStore<Choice>()(() => ({ view: null, replacesMain: false, ofRun: null }));
+const store = createStore<Choice>()(() => ({ view: null, replacesMain: false, isImplied: false, ofRun: null }));
 
 const viewOf = ({ view, replacesMain, ofRun }: Choice, { mainView }: ProtocolEntry): ViewName | null =>
   ofRun ?? (replacesMain ? view : (mainView ?? view));
 
 /** `entry` is that of the run for which the view is chosen. */
 export const chooseView = (view: ViewName | null, entry: ProtocolEntry): void =>
-  store.setState({ view, replacesMain: entry.mainView !== undefined, ofRun: null });
+  store.setState({ view, replacesMain: entry.mainView !== undefined, isImplied: false, ofRun: null });
 export const chosenView = (entry: ProtocolEntry): ViewName | null => viewOf(store.getState(), entry);
 
 export function useChosenView(): ViewName | null {
@@ -30,9 +32,21 @@ export function useChosenView(): ViewName | null {
   return viewOf(useStore(store), entry);
 }
 
+/** Whether the user, a link or the run has asked for a view. Only such a view may take the room of a phone's stage. */
+export function useIsViewWanted(): boolean {
+  const entry = usePlayer((state) => state.entry);
+  const choice = useStore(store);
+  return viewOf(choice.isImplied ? { ...choice, view: null } : choice, entry) !== null;
+}
+
 /** A link without a view is older than the views, and its author has seen the time line. */
 export function chooseLinkedView(named: NamedView | null, entry: ProtocolEntry): void {
-  if (named === null) return store.setState(({ view }) => ({ view: view ?? 'time', replacesMain: false }));
+  if (named === null)
+    return store.setState(({ view, isImplied }) => ({
+      view: view ?? 'time',
+      replacesMain: false,
+      isImplied: isImplied || view === null,
+    }));
   chooseView(viewNameIn(named), entry);
   chooseSheet(sheetNameIn(named));
 }

@@ -8,6 +8,7 @@ interface BandMenuProps<Value> {
   readonly values: readonly Value[];
   say(value: Value): string;
   choose(value: Value): void;
+  testIdOf?(value: Value): string | undefined;
 }
 
 /** A choice in the band. After a choice by pointer, it gives the arrow keys back to the run. */

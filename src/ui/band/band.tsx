@@ -3,11 +3,13 @@ import { useWords } from '../../engine/i18n/use-words';
 import { useHasUndo } from '../caption/undo-button';
 import type { Box, ViewProps } from '../layout/box';
 import { useLayout } from '../layout/use-layout';
+import { FillButton } from '../views/fill-button';
 import { BandNotice } from './band-notice';
 import { ChapterSlider } from './chapter-slider';
 import { ViewPane } from './view-pane';
 import { ViewTabs } from './view-tabs';
 import './band.css';
+import './handheld-band.css';
 
 export interface BandProps extends Pick<ViewProps, 'isEditable'> {
   /** The controls before the slider. */
@@ -23,16 +25,16 @@ export interface BandProps extends Pick<ViewProps, 'isEditable'> {
 export function Band({ buttons, notice, hasTabs = true, isEditable, time }: BandProps): JSX.Element {
   const t = useWords();
   const id = useId();
-  const { kind, width, parts, boxes } = useLayout();
+  const { kind, width, parts, boxes, handheld } = useLayout();
   const view = parts.view?.name ?? null;
-  const isTight = kind === 'phone' && parts.controls === 'buttons';
+  const mostChapters = handheld !== null && handheld.shape !== 'tablet' ? 1 : width < 1000 ? 3 : 4;
   const hasUndo = useHasUndo();
   return (
     <div className={`band is-${kind}`} data-testid="band">
-      <div className={isTight ? 'band-bar is-tight' : 'band-bar'} data-undo={hasUndo || undefined}>
+      <div className="band-bar" data-undo={hasUndo || undefined}>
         {buttons}
-        <ChapterSlider most={isTight ? 1 : width < 1000 ? 3 : 4} />
-        {hasTabs && <ViewTabs view={view} paneId={id} canClose={kind === 'phone'} />}
+        <ChapterSlider most={mostChapters} />
+        {hasTabs && <ViewTabs view={view} paneId={id} />}
       </div>
       <BandNotice>{notice}</BandNotice>
       {view !== null && (
@@ -40,6 +42,7 @@ export function Band({ buttons, notice, hasTabs = true, isEditable, time }: Band
           <ViewPane view={view} box={boxes.view} isEditable={isEditable} time={time} />
         </div>
       )}
+      {view !== null && hasTabs && kind === 'laptop' && <FillButton />}
     </div>
   );
 }

@@ -21,12 +21,14 @@ import { MarksKey } from './marks-key';
 import { Onward, useOnwardWidth } from './onward';
 import { useRunHeading } from './protocol-name';
 import { QuorumRow } from './quorum-row';
+import { ReasonToggle } from './reason-toggle';
 import { RunEnd, useIsAtRest, useSummary } from './run-end';
 import { Says } from './says';
 import { SpokenClaim } from './spoken-claim';
 import { UndoButton, useHasUndo } from './undo-button';
 import { useTerms, useTermUses } from './use-terms';
 import './story-talk.css';
+import './handheld-talk.css';
 
 /** Answers the question of the user. The app loads it with the explanations of the protocol, and shows its child until then. */
 export type AnswerType = ComponentType<{ readonly asked: Question; readonly children: JSX.Element }>;
@@ -55,7 +57,7 @@ function SceneTalk({
 }: StoryTalkProps & { readonly scene: Scene }): JSX.Element {
   const t = useWords();
   const asked = useAsked();
-  const { kind, boxes } = useLayout();
+  const { kind, boxes, handheld } = useLayout();
   const world = usePlayer(worldAtPlayhead);
   const { getState } = usePlayerStore();
   const { tally, more } = useMemo(
@@ -74,7 +76,7 @@ function SceneTalk({
     <HelpContext value={useMemo(() => ({ help, show }), [help])}>
       <div
         className={`story-talk${asked === null && scene.claim.tone === 'broken' ? ' is-broken' : ''}`}
-        data-brief={(kind === 'phone' && boxes.quorum.height === 0) || undefined}
+        data-brief={(kind === 'phone' && handheld === null && boxes.quorum.height === 0) || undefined}
         data-undo={hasUndo || undefined}
       >
         {asked === null ? told : <Answer asked={asked}>{told}</Answer>}
@@ -114,10 +116,10 @@ const undoWidth = 4.5;
 
 function Told({ scene, headline, tally, more, terms }: ToldProps): JSX.Element {
   const measures = useStoryMeasures();
-  const { boxes, fonts } = useLayout();
+  const { boxes, fonts, handheld } = useLayout();
   const hasQuorumLine = boxes.quorum.height > 0;
   // A compact stage is too narrow for anything beside the reason.
-  const isWide = hasQuorumLine && measures.kind !== 'compact';
+  const isWide = handheld !== null || (hasQuorumLine && measures.kind !== 'compact');
   const isOver = useIsAtRest();
   const summary = useSummary();
   const isSummed = summary !== '';
@@ -140,6 +142,7 @@ function Told({ scene, headline, tally, more, terms }: ToldProps): JSX.Element {
   return (
     <>
       {isPair ? <Caption /> : measures.kind === 'projector' && <Caption heading={heading} />}
+      {handheld !== null && boxes.reason.height === 0 && <ReasonToggle />}
       <Says
         saying={shown}
         isBroken={scene.claim.tone === 'broken'}

@@ -7,11 +7,12 @@ interface SelectProps<Value> extends Omit<ComponentProps<'select'>, 'value' | 'o
   readonly values: readonly Value[];
   say(value: Value): string;
   choose(value: Value): void;
+  testIdOf?(value: Value): string | undefined;
 }
 
 /** One of several values. Children stand before them, for example a first line that asks for a choice. */
 export function Select<Value extends string | number>(props: SelectProps<Value>): JSX.Element {
-  const { kind, values, say, choose, children, className = '', ...rest } = props;
+  const { kind, values, say, choose, testIdOf, children, className = '', ...rest } = props;
   const change = (text: string): void => {
     const chosen = values.find((each) => String(each) === text);
     if (chosen !== undefined) choose(chosen);
@@ -24,7 +25,7 @@ export function Select<Value extends string | number>(props: SelectProps<Value>)
     >
       {children}
       {values.map((each) => (
-        <option key={each} value={each}>
+        <option key={each} value={each} data-testid={testIdOf?.(each)}>
           {say(each)}
         </option>
       ))}

@@ -11,15 +11,10 @@ const largestZoom = 1.35;
 export function designFor(kind: LayoutKind, box: RunBox, parts: Parts): Design {
   const design = designs[kind];
   const { messages } = design;
-  // In a frame or a zoomed window, a higher sky would push the claim out of sight.
+  // In a frame or a wide window, a higher sky would push the claim out of sight.
   if (kind === 'phone' && (box.width >= zoomedWidth || parts.controls === 'slider'))
     return { ...design, messages: { ...messages, most: messages.usual } };
-  if (kind === 'laptop' && parts.shortcuts && isTall(box))
-    return {
-      ...design,
-      heights: { ...design.heights, quorum: 56 },
-      shortcuts: { ...design.shortcuts, isOwnRow: true },
-    };
+  if (kind === 'laptop' && parts.shortcuts) return forPlay(design, box, parts);
   if (parts.isViewTheStage) return { ...design, shortcuts: { ...design.shortcuts, isOwnRow: true } };
   if (parts.claim) return design;
   const sized = kind === 'projector' ? forCards(design, box, parts) : design;
@@ -28,6 +23,18 @@ export function designFor(kind: LayoutKind, box: RunBox, parts: Parts): Design {
   // In a low box, the stage is enlarged less.
   const share = Math.min(1, box.height / totalOf(heightsOf(wanted, parts, undefined)));
   return { ...wanted, stageZoom: Math.max(1, share * wanted.stageZoom) };
+}
+
+/** Above the claim: a gap to the header, or the line of a question. */
+const [headerGap, questionLine] = [14, 36];
+/** In a lower box, that gap would cost the view some of its height. */
+const lowestWithGap = 730;
+
+function forPlay(usual: Design, box: RunBox, { isAsked }: Parts): Design {
+  const caption = isAsked ? questionLine : (box.height ?? 0) < lowestWithGap ? 0 : headerGap;
+  const design: Design = { ...usual, captionRise: 8, heights: { ...usual.heights, caption } };
+  if (!isTall(box)) return design;
+  return { ...design, heights: { ...design.heights, quorum: 56 }, shortcuts: { ...design.shortcuts, isOwnRow: true } };
 }
 
 /** A run in such a box is enlarged, which leaves too little width for the tally and the buttons in one line. */

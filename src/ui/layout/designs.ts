@@ -1,7 +1,10 @@
 import type { CardHeights, Kind, Measures } from './geometry';
 
-/** A `half` has a laptop's units and a `projectorHalf` a projector's, in about half the width. */
-export type LayoutKind = Kind | 'half' | 'projectorHalf';
+/**
+ * A `half` has a laptop's units and a `projectorHalf` a projector's, in about half the width. `upright` and `sideways` fit all of
+ * Play into the window of a phone.
+ */
+export type LayoutKind = Kind | 'half' | 'projectorHalf' | 'upright' | 'sideways';
 
 /** The size that each page is designed for, and the room of its header. */
 export const pageSizes = {
@@ -11,13 +14,16 @@ export const pageSizes = {
   sideways: { width: 750, height: 340, header: 44 },
 } as const;
 
+/** What the browser of an iPhone leaves the page. The first picture is rendered for it. */
+export const usualPhoneWindow = { width: 390, height: 664 } as const;
+
 export const bottomBarHeight = 48;
 
 /** This share of a unit does not follow the window, so that text grows when the user zooms in. */
 export const fixedShare = 0.25;
 
 /** The cards and the lanes, in the units of the stage. */
-interface StageDesign extends Pick<Measures, 'kind' | 'gap' | 'fullCard' | 'smallestFont'> {
+interface StageDesign extends Pick<Measures, 'kind' | 'gap' | 'fullCard' | 'smallestFont' | 'isHandheld'> {
   readonly turn: number;
   readonly card: CardHeights;
   readonly lanes: Omit<Measures['time'], 'top'>;
@@ -56,7 +62,7 @@ const laptop: Design = {
   stageZoom: 1,
   heights: { caption: 0, claim: 48, reason: 34, verbs: 56, quorum: 70, view: 262 },
   messages: { least: 84, usual: 158, most: 300 },
-  controls: { buttons: 66, slider: 66, menu: 32 },
+  controls: { buttons: 56, slider: 66, menu: 32 },
   shortcuts: { width: 500, height: 44, isOwnRow: false },
   padding: 12,
   captionRise: 18,
@@ -103,6 +109,17 @@ const phone: Design = {
   padding: 4,
   captionRise: 0,
   fonts: { caption: 16, claim: 30, reason: 20, summary: 16, 'row-title': 17, row: 16, small: 16 },
+};
+
+const handheld: Design = {
+  ...phone,
+  margin: 8,
+  stage: { ...phone.stage, gap: 3, isHandheld: true },
+  heights: { caption: 0, claim: 60, reason: 56, verbs: 0, quorum: 34, view: 240 },
+  messages: { least: 96, usual: 160, most: 300 },
+  controls: { ...phone.controls, menu: 48 },
+  shortcuts: { ...phone.shortcuts, height: 48 },
+  fonts: { ...phone.fonts, claim: 21, reason: 16 },
 };
 
 const compact: Design = {
@@ -157,4 +174,13 @@ const projectorHalf: Design = {
 };
 
 /** Every height of a run's parts. No style sheet and no screen repeats one. */
-export const designs: Readonly<Record<LayoutKind, Design>> = { laptop, projector, phone, compact, half, projectorHalf };
+export const designs: Readonly<Record<LayoutKind, Design>> = {
+  laptop,
+  projector,
+  phone,
+  compact,
+  half,
+  projectorHalf,
+  upright: handheld,
+  sideways: handheld,
+};

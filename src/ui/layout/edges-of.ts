@@ -7,6 +7,7 @@ export function edgesOf(layout: Layout): Readonly<Record<string, number>> {
     '--zoom': layout.zoom,
     '--stage-zoom': layout.stageZoom,
     '--margin': layout.margin,
+    '--texts-left': boxes.claim.left - layout.margin,
     '--caption-at': boxes.claim.top - layout.captionRise,
     '--claim-top': boxes.claim.top,
     '--reason-top': boxes.reason.top,

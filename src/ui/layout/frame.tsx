@@ -15,7 +15,11 @@ export interface FrameProps {
 export const Frame = ({ layout, isInFlow, children }: FrameProps): JSX.Element => (
   <LayoutContext value={layout}>
     <MeasuresContext value={layout.stage}>
-      <div className={isInFlow ? 'run-frame is-in-flow' : 'run-frame'} style={edgesOf(layout)}>
+      <div
+        className={isInFlow ? 'run-frame is-in-flow' : 'run-frame'}
+        style={edgesOf(layout)}
+        data-shape={layout.handheld?.shape}
+      >
         {children}
       </div>
     </MeasuresContext>

@@ -11,6 +11,8 @@ export interface PageMeasures extends Measures {
   readonly hasBottomBar: boolean;
 }
 
+export const leastHandheldText = 12;
+
 export interface CardHeights {
   readonly memory: number;
   readonly disk: number;
@@ -38,5 +40,7 @@ export interface Measures {
   readonly hasVerbsBelow: boolean;
   /** Cards leave out words that would be smaller than this. */
   readonly smallestFont?: number | undefined;
+  /** Whether a unit is about a pixel of a phone, so that no text may have fewer than `leastHandheldText` units. */
+  readonly isHandheld?: boolean | undefined;
   readonly time: { readonly top: number; readonly head: number; readonly pitch: number; readonly bar: number };
 }

@@ -43,7 +43,7 @@ export function withSummary(heights: Heights, design: Design, lines: number): He
 
 export const totalOf = (heights: Heights): number => Object.values(heights).reduce((sum, height) => sum + height);
 
-function usualHeights(design: Design, parts: Parts): Heights {
+export function usualHeights(design: Design, parts: Parts): Heights {
   const { heights, stage, stageZoom, fonts } = design;
   const { card, fullCard, lanes } = stage;
   const cards =

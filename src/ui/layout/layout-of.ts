@@ -1,10 +1,12 @@
 import { factsOfView } from '../../engine/story/view-facts';
 import type { Box } from './box';
+import { type Column, columnsOf } from './columns-of';
 import { designFor } from './design-for';
 import { bottomBarHeight, type Design, type LayoutKind, pageSizes } from './designs';
-import type { Kind, Measures } from './geometry';
-import { type Heights, heightsOf, totalOf, usualLanes, withSummary } from './heights-of';
+import type { Measures, PageMeasures } from './geometry';
+import { type Heights, heightsOf, usualLanes, withSummary } from './heights-of';
 import { hasShortcuts, type PartName, type Parts, partNames, type RunBox } from './parts';
+import { isTablet, sidewaysHeights, uprightHeights } from './phone-heights';
 
 export interface LayoutRequest {
   readonly box: RunBox;
@@ -26,6 +28,14 @@ export interface Layout extends Pick<Design, 'kind' | 'margin' | 'fonts' | 'stag
   readonly stage: Measures;
   /** For the texts and the band, which keep the units of the layout even if the stage is enlarged. */
   readonly around: Measures;
+  /** Null unless this is Play on a phone or a tablet. */
+  readonly handheld: Handheld | null;
+}
+
+interface Handheld {
+  readonly shape: 'upright' | 'sideways' | 'tablet';
+  /** Otherwise one menu has the views and the speed. */
+  readonly hasTabs: boolean;
 }
 
 /** Places the parts of a run in a box, without overlap. It reads no DOM, so the build and the exports can call it too. */
@@ -35,25 +45,49 @@ export function layoutOf(request: LayoutRequest): Layout {
   const { kind, fonts, stageZoom, captionRise } = design;
   const zoom = zoomOf(request);
   const [width, top, margin] = [box.width / zoom, (box.top ?? 0) / zoom, (box.margin ?? design.margin) / zoom];
-  const usual = heightsOf(design, parts, box.height === undefined ? undefined : box.height / zoom);
-  // The texts of a phone flow, so they share their room by themselves.
-  const summaryLines = kind === 'phone' ? 0 : Math.ceil(((parts.summary ?? 0) * fonts.summary) / (width - 2 * margin));
-  const heights = summaryLines === 0 ? usual : withSummary(usual, design, summaryLines);
-  const order = orderOf(kind, parts);
-  const boxOf = (name: keyof Heights): Box => ({
-    left: margin,
-    top: order.slice(0, order.indexOf(name)).reduce((sum, above) => sum + heights[above], top),
-    width: width - 2 * margin,
-    height: heights[name],
-  });
+  const heights = heightsIn(request, design, width - 2 * margin);
+  const [ofStage, ofTexts] = columnsOf(request.kind, parts, width);
+  const below = (names: Column['order']): number => names.reduce((sum, name) => sum + heights[name], top);
+  const boxOf = (name: PartName): Box => {
+    const column = ofStage.order.includes(name) ? ofStage : ofTexts;
+    return {
+      left: column.left + margin,
+      top: below(column.order.slice(0, column.order.indexOf(name))),
+      width: column.width - 2 * margin,
+      height: heights[name],
+    };
+  };
   const rows = Object.fromEntries(partNames.map((name) => [name, boxOf(name)])) as Layout['boxes'];
   const boxes = hasShortcuts(parts) ? withShortcuts(rows, design) : rows;
-  const bottom = top + totalOf(heights);
+  const bottom = below(ofTexts.order);
   const bandTop = bottomOf(rows.shortcuts);
-  const frame = { kind, parts, zoom, width, margin, bottom, boxes, bandTop, fonts, stageZoom, captionRise };
-  const stage = stageIn(frame, design);
-  return { ...frame, stage, around: { ...stage, kind, width, margin } };
+  const handheld = handheldOf(request, design, heights);
+  const frame = { kind, parts, zoom, width, margin, bottom, boxes, bandTop, fonts, stageZoom, captionRise, handheld };
+  const stage = stageIn({ ...frame, width: ofStage.width }, design);
+  return { ...frame, stage, around: { ...stage, kind, width: ofTexts.width, margin } };
 }
+
+function heightsIn(request: LayoutRequest, design: Design, lineWidth: number): Heights {
+  const { box, kind, parts } = request;
+  if (kind === 'upright') return uprightHeights(design, parts, box);
+  if (kind === 'sideways') return sidewaysHeights(design, parts, box.height ?? 0);
+  const usual = heightsOf(design, parts, box.height === undefined ? undefined : box.height / zoomOf(request));
+  // The texts of a phone flow, so they share their room by themselves.
+  const summaryLines = kind === 'phone' ? 0 : Math.ceil(((parts.summary ?? 0) * design.fonts.summary) / lineWidth);
+  return summaryLines === 0 ? usual : withSummary(usual, design, summaryLines);
+}
+
+function handheldOf({ kind, box }: LayoutRequest, design: Design, heights: Heights): Handheld | null {
+  if (kind !== 'upright' && kind !== 'sideways') return null;
+  return {
+    shape: kind === 'upright' && isTablet(box) ? 'tablet' : kind,
+    hasTabs: heights.controls > design.controls.menu,
+  };
+}
+
+/** The kind of layout that Play has on this page. */
+export const playKind = ({ kind, isSideways }: PageMeasures): LayoutKind =>
+  kind !== 'phone' ? kind : isSideways ? 'sideways' : 'upright';
 
 /** Puts the buttons at the right end of their own row, or of the quorum's line, which then ends before them. */
 function withShortcuts(rows: Layout['boxes'], design: Design): Layout['boxes'] {
@@ -74,15 +108,6 @@ export function pageBox({ kind, width, height, hasBottomBar }: PageRoom): Omit<B
   return { top: header, width, height: height - header - (hasBottomBar ? bottomBarHeight : 0) };
 }
 
-/** A phone has its texts below the cards, and its controls under the thumb. */
-function orderOf(kind: Kind, { controls }: Parts): readonly (keyof Heights)[] {
-  // The time line reaches up behind a menu, so nothing can stand between them.
-  if (controls === 'menu') return [...partNames.filter((name) => name !== 'notice'), 'notice', 'padding'];
-  if (kind !== 'phone') return [...partNames, 'padding'];
-  const stage = ['messages', 'cards', 'verbs', 'mainView'] as const;
-  return [...stage, 'caption', 'claim', 'reason', 'quorum', 'shortcuts', 'padding', 'notice', 'view', 'controls'];
-}
-
 /** Five wide cards and the controls need this width. */
 const leastWidth = 1120;
 
@@ -94,7 +119,7 @@ function zoomOf({ box: { width, height = 0 }, kind }: LayoutRequest): number {
 
 function stageIn(frame: Omit<Layout, 'stage' | 'around'>, { stage }: Design): Measures {
   const { boxes, parts, stageZoom } = frame;
-  const { kind, gap, turn, card, fullCard, smallestFont, lanes } = stage;
+  const { kind, gap, turn, card, fullCard, smallestFont, isHandheld, lanes } = stage;
   const bandHeight = (boxes.view.height + (parts.controls === 'menu' ? boxes.controls.height : 0)) / stageZoom;
   const hasLanes = factsOfView(parts.view?.name).isTimeLine && (parts.controls ?? 'menu') === 'menu';
   return {
@@ -109,6 +134,7 @@ function stageIn(frame: Omit<Layout, 'stage' | 'around'>, { stage }: Design): Me
     hidesDisks: boxes.cards.height <= card.memory * stageZoom,
     hasVerbsBelow: kind === 'compact' || (parts.verbs === true && !parts.mainView && boxes.verbs.height > 0),
     smallestFont,
+    isHandheld,
     time: { ...(hasLanes ? fittedLanes(lanes, bandHeight, parts.view?.rows) : lanes), top: frame.bandTop / stageZoom },
   };
 }

@@ -19,11 +19,24 @@ export function measure(viewport: Viewport, isPresenting: boolean): PageMeasures
   return { ...stage, height: viewport.height / unit, isSideways, hasBottomBar: hasBottomBar(viewport) };
 }
 
+/** An embed is a projector. In a narrow frame it is one column that scrolls, however low the frame is. */
+export function measureEmbed(frame: Viewport): PageMeasures {
+  if (!isNarrow(frame)) return measure(frame, true);
+  const page = pageSizes.phone;
+  const unit = Math.min(frame.width / page.width, Math.max(1, frame.height / page.height));
+  const { stage } = layoutOf({
+    box: { top: page.header, width: frame.width / unit },
+    kind: 'phone',
+    parts: stageParts,
+  });
+  return { ...stage, height: Math.max(page.height, frame.height / unit), isSideways: false, hasBottomBar: false };
+}
+
 /** The size of the window while the page is rendered to text. */
 export const LikelyViewport = createContext<Viewport>({ width: 1440, height: 900 });
 
-/** `heightOf` changes the height of the window, if the story does not fill it. */
-export function useMeasures(isPresenting: boolean, heightOf = (height: number): number => height): PageMeasures {
+/** An embed names the height of its bar in pixels, which the run cannot use. */
+export function useMeasures(isPresenting: boolean, embedBar = 0): PageMeasures {
   const likely = use(LikelyViewport);
   const text = useSyncExternalStore(
     onResize,
@@ -31,8 +44,11 @@ export function useMeasures(isPresenting: boolean, heightOf = (height: number): 
     () => `${likely.width} ${likely.height}`,
   );
   const [width = 0, height = 0] = text.split(' ').map(Number);
-  const room = heightOf(height);
-  return useMemo(() => measure({ width, height: room }, isPresenting), [width, room, isPresenting]);
+  return useMemo(
+    () =>
+      embedBar > 0 ? measureEmbed({ width, height: height - embedBar }) : measure({ width, height }, isPresenting),
+    [width, height, embedBar, isPresenting],
+  );
 }
 
 function onResize(listener: () => void): () => void {

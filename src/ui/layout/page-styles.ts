@@ -1,8 +1,8 @@
-import { bottomBarHeight, fixedShare, pageSizes } from './designs';
+import { bottomBarHeight, fixedShare, pageSizes, usualPhoneWindow } from './designs';
 import { edgesOf } from './edges-of';
 import type { Kind } from './geometry';
 import { layoutOf, pageBox } from './layout-of';
-import { stageParts } from './parts';
+import { type Parts, stageParts } from './parts';
 
 export { expandMediaQueries } from './window-shapes';
 
@@ -19,6 +19,14 @@ function unitOf(name: keyof typeof pageSizes): string {
   return `max(${name === 'laptop' ? fit : '1px'}, ${fixedShare}px + ${1 - fixedShare} * ${fit})`;
 }
 
+const playParts: Parts = { ...stageParts, shortcuts: true, controls: 'buttons' };
+const onPhone = layoutOf({ box: pageBox({ ...usualPhoneWindow, kind: 'phone' }), kind: 'upright', parts: playParts });
+
+const declarations = (properties: object): string =>
+  Object.entries(properties)
+    .map(([name, value]) => `${name}: ${value};`)
+    .join(' ');
+
 function ruleFor(kind: Kind): string {
   const page = pageSizes[kind === 'compact' ? 'laptop' : kind];
   const box = pageBox({ ...page, kind });
@@ -28,10 +36,9 @@ function ruleFor(kind: Kind): string {
     '--page-width': page.width,
     '--page-height': page.height,
     '--header-room': page.header,
-    ...edgesOf(layoutOf({ box, kind, parts: { ...stageParts, shortcuts: true, controls: 'buttons', view } })),
+    ...edgesOf(layoutOf({ box, kind, parts: { ...playParts, view } })),
   };
-  const lines = Object.entries(properties).map(([name, value]) => `${name}: ${value};`);
-  return `[data-edges="${kind}"], ${kind === 'laptop' ? '.story' : `.story[data-kind="${kind}"]`} { ${lines.join(' ')} }`;
+  return `[data-edges="${kind}"], ${kind === 'laptop' ? '.story' : `.story[data-kind="${kind}"]`} { ${declarations(properties)} }`;
 }
 
 /**
@@ -39,6 +46,8 @@ function ruleFor(kind: Kind): string {
  * inline styles. They also place what stands outside a frame, in a `.story` or with `data-edges`.
  */
 export const pageStyles: string = `${(['laptop', 'projector', 'phone', 'compact'] as const).map(ruleFor).join('\n')}
+.shell .run-frame[data-shape] { ${declarations(edgesOf(onPhone))} }
+.embed .story[data-kind="phone"] { --u: min(100vw / ${pageSizes.phone.width}, max(1px, ${windowHeight} / ${pageSizes.phone.height})); }
 .story { --foot-room: 0; }
 @media (--bottom-bar) { .story { --foot-room: ${bottomBarHeight}; } }
 @media (--sideways) {

@@ -6,6 +6,10 @@ export interface Parts {
   readonly claim?: boolean;
   /** The width in ems of a summary that replaces the reason. Its further lines take room from the messages. */
   readonly summary?: number | undefined;
+  /** Whether a question of the user stands above the claim. */
+  readonly isAsked?: boolean;
+  /** Whether messages wait above the cards for a click. They then keep their room beside any view. */
+  readonly isByHand?: boolean;
   /** A line of text that has no other place, such as the rules that are off if there is no stage. */
   readonly notice?: boolean;
   readonly messages?: boolean | 'low';

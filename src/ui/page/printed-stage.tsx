@@ -18,6 +18,7 @@ import { pageSizes } from '../layout/designs';
 import { bottomOf, layoutOf } from '../layout/layout-of';
 import type { Measures } from '../layout/measures';
 import { stageParts } from '../layout/parts';
+import { CausePointer } from '../stage/cause-box';
 import { clearOfCause } from '../stage/clear-of-cause';
 import { type CrowdLook, crowdMark } from '../stage/crowd';
 import { Cuts } from '../stage/cuts';
@@ -132,6 +133,7 @@ export function PrintedStage({
       )}
       <RulesOffBanner banner={banner} top={hasClaim ? skyTop : top} />
       <Wires {...sky} />
+      <CausePointer cause={cause} />
       <LabelledWays crowd={crowd} />
       <Tails large={large} crowd={crowd} heartbeats={heartbeats} now={now} />
       <Crowd flights={crowd} now={now} {...(row.form === 'column' || isSwarm(crowd) ? sizes.shape : sizes.faint)} />

@@ -46,7 +46,7 @@ export function RunFrame({
       </MeasuresContext>
       <MainView />
       <div className="story-near">
-        {cards && <StoryStage {...stage} />}
+        {cards && <StoryStage {...stage} hasSky={layout.parts.messages !== false} />}
         {isTime && controls === undefined && <StoryTime />}
         {isTime && controls === 'menu' && <SmallBandTime shared={shared} />}
       </div>

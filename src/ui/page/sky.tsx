@@ -10,6 +10,7 @@ import { SkyHand } from '../actions/menu/sky-hand';
 import { useReducedMotion } from '../hooks/reduced-motion';
 import { late } from '../late/late';
 import type { Measures } from '../layout/measures';
+import { CausePointer } from '../stage/cause-box';
 import { clearOfCause } from '../stage/clear-of-cause';
 import { flightsIn, isSwarm, textsOf } from '../stage/flights';
 import { LabelledWays, Messages, Tails } from '../stage/messages';
@@ -73,6 +74,7 @@ export function Sky({
     <>
       <svg className="story-stage" viewBox={`0 0 ${measures.width} ${measures.height}`} aria-hidden="true">
         <Wires {...sky} />
+        <CausePointer cause={cause} />
         <LabelledWays crowd={crowd} />
         <g ref={tails}>
           <Tails large={large} crowd={crowd} heartbeats={heartbeats} now={now} />

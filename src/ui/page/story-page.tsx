@@ -1,14 +1,13 @@
-import type { JSX, PropsWithChildren } from 'react';
+import type { CSSProperties, JSX, PropsWithChildren } from 'react';
 import { usePresenting } from '../../state/page/talk/presenting';
 import { ActButtons } from '../actions/buttons/act-buttons';
-import { HandSwitch } from '../actions/by-hand/hand-switch';
 import { Speed } from '../band/speed';
-import { useRunParts } from '../band/use-run-parts';
+import { usePlayParts } from '../band/use-run-parts';
 import { EditStart } from '../builder/edit-start';
 import type { StoryTalkProps } from '../caption/story-talk';
 import { RunHeader } from '../header/run-header';
 import { useLife } from '../hooks/use-life';
-import { pageBox } from '../layout/layout-of';
+import { pageBox, playKind } from '../layout/layout-of';
 import { useMeasures } from '../layout/measures';
 import { useLayoutOf } from '../layout/use-layout';
 import { MeasuresContext } from '../layout/use-story';
@@ -21,11 +20,7 @@ export function StoryPage({ answer, children }: PropsWithChildren<StoryTalkProps
   const isPresenting = usePresenting((now) => now.isOn);
   const page = useMeasures(isPresenting);
   const { kind } = page;
-  const layout = useLayoutOf({
-    box: pageBox(page),
-    kind,
-    parts: { ...useRunParts(kind), shortcuts: true, controls: 'buttons' },
-  });
+  const layout = useLayoutOf({ box: pageBox(page), kind: playKind(page), parts: usePlayParts(page) });
   useLife('live', isPresenting);
   const buttons =
     kind === 'projector' ? (
@@ -33,14 +28,18 @@ export function StoryPage({ answer, children }: PropsWithChildren<StoryTalkProps
     ) : (
       <>
         <PlayButtons />
-        <Speed />
-        {kind !== 'phone' && <HandSwitch />}
+        {layout.handheld?.hasTabs !== false && <Speed offersByHand />}
         {kind !== 'phone' && <BranchChip />}
       </>
     );
   return (
     <MeasuresContext value={page}>
-      <div className="story has-band" data-kind={kind} data-testid="story">
+      <div
+        className="story has-band"
+        style={{ '--run-end': layout.bottom } as CSSProperties}
+        data-kind={kind}
+        data-testid="story"
+      >
         <RunHeader />
         <main>
           <RunFrame layout={layout} shortcuts={<ActButtons />} talk={{ answer }} band={{ buttons, isEditable: true }}>

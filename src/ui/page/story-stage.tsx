@@ -12,7 +12,7 @@ import { Cards } from '../stage/cards';
 import { usePlacedCause } from '../stage/place-cause';
 import { placesIn } from '../stage/places-in';
 import { RulesOffLayer, useBannerInSky, usePlayedRules } from '../stage/rules-off';
-import { sizes as allSizes } from '../stage/sizes';
+import { sizesOf } from '../stage/sizes';
 import { useRow } from '../stage/use-row';
 import { Sky } from './sky';
 import '../stage/stage.css';
@@ -33,10 +33,18 @@ export interface StageProps {
   readonly inFlight?: readonly Flight[] | undefined;
   /** The names of settings that this run lacks. The banner shows them, unless a rule is off. */
   readonly settingsOff?: string;
+  /** Whether there is room above the cards for messages, callouts and the banner. */
+  readonly hasSky?: boolean;
 }
 
 /** The processes as cards, and above them the messages that they send. */
-export function StoryStage({ isNumbered = false, markedDisk, inFlight, settingsOff = '' }: StageProps): JSX.Element {
+export function StoryStage({
+  isNumbered = false,
+  markedDisk,
+  inFlight,
+  settingsOff = '',
+  hasSky = true,
+}: StageProps): JSX.Element {
   const measures = useStoryMeasures();
   const run = useToldRun();
   const world = useCluster();
@@ -56,13 +64,16 @@ export function StoryStage({ isNumbered = false, markedDisk, inFlight, settingsO
     },
     [player],
   );
-  const sizes = allSizes[measures.kind];
+  const sizes = sizesOf(measures);
   const places = placesIn(world, story, measures);
   const { row, seats } = useRow(world, places, run.telling.lanes, measures);
   const rulesOff = useBannerInSky({ ...usePlayedRules(), settingsOff }, measures, row.top);
   const trace = currentTrace(stagePosition(player.getState()));
   const stage = { world, row, places, sizes, story, trace, measures: rulesOff.below };
-  const cause = usePlacedCause(usePlayer(shownCause), stage);
+  const cause = usePlacedCause(
+    usePlayer((state) => (hasSky ? shownCause(state) : undefined)),
+    stage,
+  );
   // A picture that is rendered to text needs no hands.
   const [isLive, setLive] = useState(false);
   useEffect(() => setLive(true), []);
@@ -72,13 +83,15 @@ export function StoryStage({ isNumbered = false, markedDisk, inFlight, settingsO
   const [box, process] = [row.boxes[position], world.processes[position]];
   return (
     <>
-      <RulesOffLayer {...rulesOff} />
-      <Sky
-        {...{ world, run, row, seats, places, sizes, cause }}
-        chosen={position}
-        inFlight={inFlight}
-        measures={rulesOff.below}
-      />
+      {hasSky && <RulesOffLayer {...rulesOff} />}
+      {hasSky && (
+        <Sky
+          {...{ world, run, row, seats, places, sizes, cause }}
+          chosen={position}
+          inFlight={inFlight}
+          measures={rulesOff.below}
+        />
+      )}
       <Cards
         {...{ world, run, row, places, sizes, measures, hasActed, cause }}
         chosen={box ?? null}

@@ -3,6 +3,7 @@ import type { Translate } from '../../engine/i18n/translator';
 import { isDown, isToken, type Place, type Token } from '../../engine/kernel/story';
 import { asShortMark, longLabel } from '../../engine/story/ballot-text';
 import { textWidth } from '../../engine/text/text-width';
+import { leastHandheldText } from '../layout/geometry';
 import { entryOf, namedCells } from './card-disk';
 import type { CardProps } from './card-props';
 import { dialOf, isUpright, memoryOf } from './dial';
@@ -130,6 +131,7 @@ function BelowName(props: CardProps): JSX.Element {
     font: Math.min(14.5, hasTwoRows ? height * 0.45 : height),
     mark: Math.min(height - 2, room, 29),
     smallestFont,
+    condensedBelow: props.row.isHandheld ? leastHandheldText : 0,
   };
   const titles = [face.title, place.life === 'up' ? place.called : null].map((title) =>
     title === null ? [] : [title],

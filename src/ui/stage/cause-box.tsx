@@ -4,6 +4,7 @@ import type { CauseLine } from './cause-line';
 import { Mark } from './mark';
 import { At } from './pieces';
 import type { PlacedCause } from './place-cause';
+import type { Point } from './ways';
 
 /** What a decision rests on, large: on the card that decides, or in a callout that points at it. */
 export function CauseBox({ cause }: { readonly cause: PlacedCause }): JSX.Element {
@@ -45,6 +46,13 @@ export function CauseBox({ cause }: { readonly cause: PlacedCause }): JSX.Elemen
   );
 }
 
+/** The line from a callout to its card. Draw it before the messages, so that it covers none of their labels. */
+export function CausePointer({ cause }: { readonly cause: PlacedCause | null }): JSX.Element | null {
+  const notch = cause && notchOf(cause);
+  if (!notch || !cause.tip) return null;
+  return <line className="cause-plate" x1={notch.x} y1={notch.y} x2={round(cause.tip.x)} y2={round(cause.tip.y)} />;
+}
+
 const round = (value: number): number => Math.round(value * 10) / 10;
 
 function spoken({ columns, note }: CauseLine): string {
@@ -55,8 +63,16 @@ function spoken({ columns, note }: CauseLine): string {
 
 const corner = 8;
 
-/** A box with round corners. The pointer of a callout leaves its lower edge between them. */
-function outline({ x, y, line, tip }: PlacedCause): string {
+/** The point of the notch in the lower edge of a callout, between its corners. */
+const notchOf = ({ x, y, line, tip }: PlacedCause): Point | null =>
+  tip && {
+    x: Math.round(Math.max(x + 2 * corner, Math.min(tip.x, x + line.width - 2 * corner))),
+    y: Math.round(Math.min(tip.y, y + line.height + corner)),
+  };
+
+/** A box with round corners. */
+function outline(cause: PlacedCause): string {
+  const { x, y, line } = cause;
   const [left, top, right, bottom] = [
     Math.round(x),
     Math.round(y),
@@ -64,8 +80,8 @@ function outline({ x, y, line, tip }: PlacedCause): string {
     Math.round(y + line.height),
   ];
   const turn = (dx: number, dy: number): string => `a${corner} ${corner} 0 0 1 ${dx * corner} ${dy * corner}`;
-  const base = Math.round(Math.max(left + 2 * corner, Math.min(tip?.x ?? 0, right - 2 * corner)));
-  const pointer = tip ? `H${base + corner}L${round(tip.x)} ${round(tip.y)}L${base - corner} ${bottom}` : '';
+  const notch = notchOf(cause);
+  const pointer = notch ? `H${notch.x + corner}L${notch.x} ${notch.y}L${notch.x - corner} ${bottom}` : '';
   const upper = `M${left} ${top + corner}${turn(1, -1)}H${right - corner}${turn(1, 1)}`;
   return `${upper}V${bottom - corner}${turn(-1, 1)}${pointer}H${left + corner}${turn(-1, -1)}z`;
 }

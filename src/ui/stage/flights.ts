@@ -18,7 +18,7 @@ import type { Measures } from '../layout/measures';
 import { markWidth } from './mark';
 import { pillWidth, type ShownToken, widthOf } from './pill';
 import { type Row, rowOf, type Seat } from './row';
-import { sizes } from './sizes';
+import { sizesOf } from './sizes';
 import {
   type Area,
   areTouching,
@@ -159,7 +159,7 @@ function flightOf(item: InFlight<ProtocolTypes>, sky: Sky): Flight | null {
         ? edgesFor(shownWidth(tokens, size, text.named !== null), measures)
         : text.named === null
           ? [0, measures.width]
-          : edgesFor(widthOf(tokens, sizes[measures.kind].faint.labelHeight), measures),
+          : edgesFor(widthOf(tokens, sizesOf(measures).faint.labelHeight), measures),
     isOnWire: wire !== undefined,
   };
 }
@@ -272,7 +272,7 @@ export function textsOf(
     false,
   );
   if (row.form === 'column') return () => small;
-  const { message: height, faint } = sizes[measures.kind];
+  const { message: height, faint } = sizesOf(measures);
   const { labelHeight } = faint;
   const wayOf = waysOver(row, measures);
   const presentWayOf = seats.some(({ side }) => side !== 0) ? waysOver(rowOf(seats, measures, false), measures) : wayOf;

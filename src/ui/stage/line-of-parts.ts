@@ -27,6 +27,8 @@ interface LineSizes {
   readonly mark: number;
   readonly isBold?: boolean;
   readonly smallestFont?: number | undefined;
+  /** Words that must shrink below this size keep its height, and only get narrower. */
+  readonly condensedBelow?: number;
 }
 type Part = Sentence | Token;
 

@@ -1,4 +1,5 @@
-import type { JSX, ReactNode } from 'react';
+import type { JSX, ReactNode, SVGProps } from 'react';
+import { textWidth } from '../../engine/text/text-width';
 import type { Line } from './line-of-parts';
 import { Mark } from './mark';
 import { translateTo } from './ways';
@@ -27,8 +28,18 @@ interface PiecesProps {
   readonly y: number;
 }
 
+const condensed = (fontSize: number, width: number): SVGProps<SVGTextElement> => ({
+  fontSize,
+  textLength: width.toFixed(1),
+  lengthAdjust: 'spacingAndGlyphs',
+});
+
 /** Words and marks next to each other. */
-export const Pieces = ({ line: { pieces, font, mark, isBold }, x, y }: PiecesProps): JSX.Element => (
+export const Pieces = ({
+  line: { pieces, font, mark, isBold, condensedBelow = 0 },
+  x,
+  y,
+}: PiecesProps): JSX.Element => (
   <>
     {pieces.map((piece) =>
       piece.type === 'words' ? (
@@ -39,6 +50,7 @@ export const Pieces = ({ line: { pieces, font, mark, isBold }, x, y }: PiecesPro
           }
           textDecoration={piece.isOver ? 'line-through' : undefined}
           {...{ x: (x + piece.x).toFixed(1), y: (y + font * 0.34).toFixed(1), fontSize: Number(font.toFixed(1)) }}
+          {...(font < condensedBelow && condensed(condensedBelow, textWidth(piece.text, font, isBold)))}
         >
           {piece.text}
         </text>

@@ -36,6 +36,7 @@ export interface Row {
   /** Where a card without a disk ends. It keeps its height if the others need more room for their disks. */
   readonly foot: number;
   readonly smallestFont?: number | undefined;
+  readonly isHandheld?: boolean | undefined;
   /** Where a cut runs through the sky. */
   readonly cuts: readonly number[];
 }
@@ -96,5 +97,5 @@ export function rowOf(seats: readonly Seat[], measures: Measures, isFull: boolea
   const foot = top + measures.card.memory;
   const bottom = seats.some(({ hasDisk }) => hasDisk) ? top + memory + disk : foot;
   const edges = { top, line: top + memory, bottom, foot };
-  return { form, boxes, ...edges, cuts, smallestFont: measures.smallestFont };
+  return { form, boxes, ...edges, cuts, smallestFont: measures.smallestFont, isHandheld: measures.isHandheld };
 }

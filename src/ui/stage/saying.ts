@@ -15,9 +15,10 @@ export interface Saying {
 }
 
 /** Makes a claim and its reason fit the width of the page. */
-export function sayingOf(claim: string, reason: string, { kind, width, margin }: Measures): Saying {
+export function sayingOf(claim: string, reason: string, { kind, width, margin, isHandheld }: Measures): Saying {
   const { claim: claimSize, reason: reasonSize } = designs[kind].fonts;
   const room = width - 2 * margin;
+  if (isHandheld) return inTwoLines(claim, reason, room);
   if (kind === 'phone') return phoneSaying(claim, reason, room);
   return {
     claim,
@@ -50,6 +51,20 @@ export function sayingBeside(
 /** About how wide a part of a line is. */
 export const widthIn = (text: string, size: number, fit: Fit, isBold: boolean): number =>
   fit === 'double' || fit === 'tiny' ? 0 : textWidth(text, size * shrunk[fit], isBold);
+
+/** Lines break between words, so two of them hold less than twice their width. */
+const twoLines = 1.8;
+
+/** The claim stays whole, because a low window shows no reason. */
+function inTwoLines(claim: string, reason: string, room: number): Saying {
+  const { fonts } = designs.upright;
+  return {
+    claim,
+    reason,
+    claimFit: fitOf(textWidth(claim, fonts.claim, true), twoLines * room),
+    reasonFit: textWidth(reason, fonts.reason) > twoLines * room ? 'small' : 'full',
+  };
+}
 
 /** On a phone, the second sentence of a long claim joins the reason. */
 function phoneSaying(claim: string, reason: string, room: number): Saying {

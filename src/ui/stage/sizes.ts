@@ -1,4 +1,4 @@
-import type { Kind } from '../layout/measures';
+import type { Kind, Measures } from '../layout/measures';
 import type { CrowdLook } from './crowd';
 
 /** The sizes of text and marks, in design units. */
@@ -29,3 +29,9 @@ export const sizes: Readonly<Record<Kind, Sizes>> = {
   compact: { name: 22, words: 17, kept: 17, cell: 27, ballot: 25, message: 24, ...crowdLooks(17), pad: 10 },
   phone: { name: 22, words: 16, kept: 15, cell: 28, ballot: 32, message: 21, ...crowdLooks(14, 4), pad: 7 },
 };
+
+/** A message is large enough for legible letters, or has none. */
+const withoutLetters: CrowdLook = { height: 14, labelHeight: 19, mostLetters: 0 };
+const handheld: Sizes = { ...sizes.phone, message: 23, faint: withoutLetters, shape: withoutLetters };
+
+export const sizesOf = ({ kind, isHandheld }: Measures): Sizes => (isHandheld ? handheld : sizes[kind]);

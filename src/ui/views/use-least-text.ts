@@ -1,4 +1,5 @@
 import type { Box } from '../layout/box';
+import { leastHandheldText } from '../layout/geometry';
 import { useStoryMeasures } from '../layout/use-story';
 import { textSizeIn } from './text-size';
 
@@ -6,7 +7,8 @@ const [onProjector, onLaptop] = [24, 13];
 
 /** A view would rather show less than have smaller text than this, in the units of its box. */
 export function useLeastText(box: Box): number {
-  const { kind, smallestFont } = useStoryMeasures();
+  const { kind, smallestFont, isHandheld } = useStoryMeasures();
+  if (isHandheld) return leastHandheldText;
   // Half a projector has the stage of a phone, enlarged until its smallest font is that of a projector.
   const isProjected = kind === 'projector' || smallestFont !== undefined;
   const grown = textSizeIn(box, 0);

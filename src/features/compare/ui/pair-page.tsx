@@ -31,7 +31,7 @@ export function PairPage({ answer, embeddedBar = 0 }: PairPageProps): JSX.Elemen
   const isEmbedded = embeddedBar > 0;
   const pair = usePair((found) => found);
   const isPresenting = usePresenting((now) => now.isOn);
-  const page = useMeasures(isPresenting || isEmbedded, (height) => height - embeddedBar);
+  const page = useMeasures(isPresenting, embeddedBar);
   if (pair === null) return null;
   const isShort = isEmbedded || page.kind === 'phone';
   return (

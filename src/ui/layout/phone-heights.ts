@@ -1,0 +1,81 @@
+import type { Design } from './designs';
+import { type Heights, totalOf, usualHeights } from './heights-of';
+import type { Parts, RunBox } from './parts';
+
+/** What the reason gets beyond its usual height, before the messages get more than theirs. */
+const roomyReason = 26;
+/** In a smaller window, the page scrolls. */
+const leastView = 160;
+/** Without messages, the outline of a chosen card still needs this much above it. */
+const cardGap = 6;
+/** The scissors reach this far below the cards. */
+const scissorsReach = 14;
+/** On a tablet, the claim needs only one line. */
+const tabletClaim = 40;
+
+/** Whether an upright box has room for the whole stage and a view. */
+export const isTablet = ({ width, height = 0 }: RunBox): boolean => width >= 520 && height >= 740;
+
+/** The heights of Play in one column. They depend on the window, and never on the sentence. */
+export function uprightHeights(design: Design, parts: Parts, box: RunBox): Heights {
+  const room = box.height ?? 0;
+  const closed = closedHeights(design, parts, room);
+  if (!parts.view) return closed;
+  const usual = usualHeights(design, parts);
+  const { least } = design.messages;
+  if (isTablet(box)) {
+    const lowest: Heights = { ...usual, claim: tabletClaim, messages: usual.messages && least };
+    const share = Math.round(Math.max(0, room - totalOf(lowest)) / 3);
+    return grown(grown(lowest, 'messages', totalOf(lowest) + share, usual.messages), 'view', room);
+  }
+  const lowest: Heights = {
+    ...usualHeights(design, parts.cards === 'fitting' ? { ...parts, cards: 'memory' } : parts),
+    messages: !parts.cards ? 0 : parts.isByHand ? least : cardGap,
+    reason: 0,
+    quorum: 0,
+    view: leastView,
+    // The controls stay under the thumb when a view opens.
+    controls: closed.controls,
+  };
+  return grown(lowest, 'view', room);
+}
+
+/** The parts give way in this order: the messages, the tabs, the reason, and the disks, which explain who wins. */
+function closedHeights(design: Design, parts: Parts, room: number): Heights {
+  const { messages, controls, stage } = design;
+  const whole: Heights = { ...withoutView(design, parts), messages: messages.least };
+  const fitting = reduced(whole, [{ controls: controls.menu }, { reason: 0 }, { cards: stage.card.memory }], room);
+  const text = fitting.reason === 0 ? 'claim' : 'reason';
+  const usual = grown(grown(fitting, 'messages', room, messages.usual), text, room, fitting[text] + roomyReason);
+  return grown(grown(usual, 'messages', room, messages.most), text, room);
+}
+
+/** The heights of Play in two columns: the stage or the view on the left, and the texts and controls on the right. */
+export function sidewaysHeights(design: Design, parts: Parts, room: number): Heights {
+  const whole = withoutView(design, parts);
+  const texts = reduced({ ...whole, messages: 0, cards: 0 }, [{ controls: design.controls.menu }, { reason: 0 }], room);
+  const right = grown(texts, texts.reason === 0 ? 'claim' : 'reason', room);
+  const height = totalOf(right);
+  if (parts.view) {
+    const { notice, padding } = usualHeights(design, parts);
+    return { ...right, notice, padding, view: height - notice - 2 * padding };
+  }
+  const stage = height - scissorsReach;
+  const cards = stage - whole.cards < design.messages.least ? design.stage.card.memory : whole.cards;
+  return { ...right, cards, messages: stage - cards };
+}
+
+const withoutView = (design: Design, parts: Parts): Heights => ({
+  ...usualHeights(design, { ...parts, cards: 'whole', quorum: true, notice: false, view: null }),
+  padding: 0,
+});
+
+/** Makes one cut after the other, until the parts fit. */
+const reduced = (heights: Heights, [cut, ...later]: readonly Partial<Heights>[], room: number): Heights =>
+  cut === undefined || totalOf(heights) <= room ? heights : reduced({ ...heights, ...cut }, later, room);
+
+/** Gives one part the spare room, until it has the height `most`. */
+const grown = (heights: Heights, name: keyof Heights, room: number, most = Number.POSITIVE_INFINITY): Heights => ({
+  ...heights,
+  [name]: Math.max(heights[name], Math.min(most, heights[name] + room - totalOf(heights))),
+});
