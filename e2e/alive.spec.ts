@@ -1,4 +1,4 @@
-import { claim, openPage, stage, stepNumber, toEnd } from './ensemble-page';
+import { claim, openPage, showView, stage, stepNumber, toEnd } from './ensemble-page';
 import { expect, test } from './test';
 
 test('after the story the cluster lives, until the user pauses or prefers less motion', async ({ page }) => {
@@ -13,7 +13,7 @@ test('after the story the cluster lives, until the user pauses or prefers less m
   await expect(play).toHaveAccessibleName('Pause');
   const first = await stage(page).innerHTML();
   await expect.poll(() => stage(page).innerHTML()).not.toBe(first);
-  await page.getByTestId('view-algorithm').click();
+  await showView(page, 'algorithm');
   await expect
     .poll(async () => Number(await page.getByTestId('algorithm').getAttribute('data-step')))
     .toBeGreaterThan(end);

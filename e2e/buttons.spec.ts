@@ -1,4 +1,5 @@
-import { leaderName, openPage, server, toEnd } from './ensemble-page';
+import { leaderName, openPage, server, showView, toEnd } from './ensemble-page';
+import { upright } from './phones';
 import { expect, test } from './test';
 
 test('the user kills, writes, splits and restores on a laptop, a phone and a projector', async ({ page, browser }) => {
@@ -51,9 +52,9 @@ test('the user kills, writes, splits and restores on a laptop, a phone and a pro
   await expect(cut).toHaveCSS('opacity', '0');
   await expect(scissorsTip).toHaveCount(0);
 
-  const phone = await browser.newPage({ viewport: { width: 390, height: 844 }, hasTouch: true });
+  const phone = await browser.newPage(upright);
   await openPage(phone);
-  await phone.getByTestId('view-logs').tap();
+  await showView(phone, 'logs');
   const [first, last] = [phone.getByTestId('act-kill'), phone.getByTestId('act-restore')];
   for (const button of [first, last]) await expect(button).toBeInViewport({ ratio: 1 });
   expect((await last.boundingBox())?.y).toBe((await first.boundingBox())?.y);

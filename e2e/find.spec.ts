@@ -253,7 +253,7 @@ test('the search opens a view, the answers and By hand', async ({ page }) => {
   await page.getByTestId('find-answers').click();
   await expect(page.getByTestId('toggle-answers')).toHaveAttribute('aria-expanded', 'true');
   await page.keyboard.type('/manual mode\n');
-  await expect(page.getByTestId('by-hand')).toHaveAttribute('aria-pressed', 'true');
+  await expect(page.getByTestId('speed')).toHaveValue('by-hand');
 });
 
 test('an open search loads a failed index when the user types on', async ({ page }) => {

@@ -1,3 +1,4 @@
+import { upright } from './phones';
 import { expect, type Page, test } from './test';
 
 test.use({ preloads: true });
@@ -15,7 +16,7 @@ const claim = (page: Page) => page.locator('.shell .story-claim:visible');
 test('the first picture appears before the scripts load, in the user’s language and theme', async ({ browser }) => {
   const readers = [
     { locale: 'en-US', colorScheme: 'light', viewport: { width: 1440, height: 900 } },
-    { locale: 'zh-CN', colorScheme: 'dark', viewport: { width: 390, height: 844 } },
+    { locale: 'zh-CN', colorScheme: 'dark', viewport: upright.viewport },
   ] as const;
   for (const reader of readers) {
     const page = await browser.newPage({ ...reader, serviceWorkers: 'block' });
@@ -76,10 +77,7 @@ test('the first picture uses the saved settings', async ({ page }) => {
 });
 
 test('the page replaces its first picture without moving any text', async ({ browser }) => {
-  for (const viewport of [
-    { width: 1440, height: 900 },
-    { width: 390, height: 844 },
-  ]) {
+  for (const viewport of [{ width: 1440, height: 900 }, upright.viewport]) {
     const page = await browser.newPage({ viewport, reducedMotion: 'reduce', serviceWorkers: 'block' });
     await openWithoutLife(page);
     const places = async () => {
@@ -111,6 +109,25 @@ test('the page replaces its first picture without moving any text', async ({ bro
     expect(await places()).toEqual(before);
     await page.close();
   }
+});
+
+test('on phones of any height, the first picture has Kill where the page will have it', async ({ page }) => {
+  const places = async () => {
+    const tops = [];
+    for (const height of [600, 727, 839]) {
+      await page.setViewportSize({ width: 390, height });
+      await page.evaluate(() => new Promise(requestAnimationFrame));
+      tops.push((await page.locator('.act-buttons:visible').boundingBox()).y);
+    }
+    return tops;
+  };
+  await openWithoutLife(page);
+  await expect(claim(page)).toHaveCount(1);
+  const before = await places();
+  await page.unrouteAll();
+  await page.goto('/');
+  await expect(page.getByTestId('claim')).toBeVisible();
+  expect(await places()).toEqual(before);
 });
 
 test('a click on the first picture opens the search once the page lives', async ({ page }) => {

@@ -1,3 +1,4 @@
+import { upright } from './phones';
 import { expect, type Locator, type Page, test } from './test';
 
 /** Opens the story without motion, so that it stands where a key has put it. */
@@ -234,7 +235,7 @@ test('a press on the sign at a cut explains it, and offers to heal the network',
 });
 
 test.describe('by touch', () => {
-  test.use({ hasTouch: true, viewport: { width: 390, height: 844 } });
+  test.use(upright);
 
   test('a finger cuts the network, and drags a card across the cut', async ({ page }) => {
     await openStory(page);

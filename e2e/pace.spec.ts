@@ -1,4 +1,5 @@
 import { claim, openPage, pick, server, toEnd } from './ensemble-page';
+import { upright } from './phones';
 import { expect, test } from './test';
 
 test('Play shows key sentences, until the user pauses or wants every step explained', async ({ page }) => {
@@ -27,7 +28,7 @@ test('Play shows key sentences, until the user pauses or wants every step explai
   await page.getByTestId('act-kill').click();
   await expect(speed).toHaveValue('1');
 
-  await page.setViewportSize({ width: 390, height: 844 });
+  await page.setViewportSize(upright.viewport);
   await speed.selectOption({ label: 'Explain every step' });
   await page.goto('/#main-job');
   await expect(page).toHaveTitle(/five servers|Kill the leader/);

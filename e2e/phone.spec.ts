@@ -12,9 +12,10 @@ import {
   stepNumber,
   toEnd,
 } from './ensemble-page';
+import { tapInSight, upright } from './phones';
 import { expect, type Page, test } from './test';
 
-test.use({ ...inWorkbench, viewport: { width: 390, height: 844 }, hasTouch: true });
+test.use({ ...inWorkbench, ...upright });
 
 /** Nothing is wider than the phone, and every button is large enough for a finger (WCAG 2.2, 2.5.8). */
 async function fits(page: Page, where: string, part = 'html'): Promise<void> {
@@ -29,9 +30,9 @@ test('the user can crash servers with a finger @quick', async ({ page }) => {
   await openPage(page);
   await toEnd(page);
   const name = await leaderName(page);
-  await leaders(page).tap();
+  await tapInSight(leaders(page));
   await fits(page, 'the verbs of a server');
-  await page.locator('[data-verb=crash]').tap();
+  await tapInSight(page.locator('[data-verb=crash]'));
   await expect(server(page, name)).toHaveAttribute('data-life', 'down');
   await command(page, 'run settled');
   expect(await leaderName(page)).not.toBe(name);
@@ -41,9 +42,9 @@ test('a tap elsewhere closes the verbs of a server', async ({ page }) => {
   await openPage(page);
   await toEnd(page);
   const verbs = page.getByTestId('verbs');
-  await showView(page, 'time');
-  const elsewhere = [claim(page), page.locator('.sky-ground'), page.getByRole('slider', { name: 'Time line' })];
-  for (const place of elsewhere) {
+  const timeLine = page.getByRole('slider', { name: 'Time line' });
+  for (const place of [claim(page), page.locator('.sky-ground'), timeLine]) {
+    if (place === timeLine) await showView(page, 'time');
     await server(page, 'S1').tap();
     await expect(verbs).toBeVisible();
     await place.tap({ position: { x: 5, y: 5 } });
@@ -57,8 +58,8 @@ test('a tap elsewhere closes the verbs of a server', async ({ page }) => {
 test('after an act, the verbs and the offer to undo it cover no messages', async ({ page }) => {
   await openPage(page);
   await toEnd(page);
-  await leaders(page).tap();
-  await page.locator('[data-verb=crash]').tap();
+  await tapInSight(leaders(page));
+  await tapInSight(page.locator('[data-verb=crash]'));
   await page.locator('.verbs-undo').tap({ trial: true });
   const [offer, card] = await Promise.all([
     page.locator('.verbs-undo').boundingBox(),
@@ -74,7 +75,7 @@ test('after an act, the verbs and the offer to undo it cover no messages', async
 test('a callout shows why a vote wins', async ({ page }) => {
   await page.goto('/#scenario=main-job&step=0');
   await expect(claim(page)).toContainText('none of them leads yet');
-  await page.getByRole('button', { name: 'Next sentence' }).tap();
+  await tapInSight(page.getByRole('button', { name: 'Next sentence' }));
   await expect(page.getByTestId('story').getByTestId('cause')).toHaveAccessibleName(/id \d > \d/);
   await expect(page.getByTestId('cause')).toBeInViewport({ ratio: 1 });
 });
@@ -139,7 +140,7 @@ test('the phase and the terms of a commit protocol stay readable', async ({ page
     ['Phase 1: CanCommit', 'C: coordinator'],
     ['Phase 1: CanCommit', 'P: participant'],
   ] as const) {
-    await page.getByRole('button', { name: 'Next sentence' }).tap();
+    await tapInSight(page.getByRole('button', { name: 'Next sentence' }));
     await expect(page.locator('.header-chapter')).toHaveText(phase);
     await page.getByTestId('open-key').tap();
     await expect(page.getByTestId('help')).toContainText(term);

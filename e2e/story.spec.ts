@@ -1,3 +1,4 @@
+import { upright } from './phones';
 import { expect, type Page, test } from './test';
 
 /** Opens the page as a new visitor sees it. Without motion, it starts paused. */
@@ -46,7 +47,7 @@ test('arrows go from sentence to sentence, and back to where it began', async ({
 });
 
 test('nothing overlaps on a phone', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
+  await page.setViewportSize(upright.viewport);
   await openStory(page);
   await test.step('on a phone, no answer overlaps the way back to the run', async () => {
     await page.keyboard.press('Home');
@@ -65,16 +66,6 @@ test('nothing overlaps on a phone', async ({ page }) => {
     }
     // An answer of three lines does not fit above the time.
     expect(highest).toBeGreaterThan(50);
-  });
-  await test.step('a phone shows cards, claim, time and play without overlap', async () => {
-    await page.getByTestId('view-time').click();
-    const boxes = await Promise.all(
-      ['claim', 'reason', 'story-time', 'play'].map(async (id) => await page.getByTestId(id).first().boundingBox()),
-    );
-    const [said, reason, , play] = boxes;
-    expect((reason?.y ?? 0) - (said?.y ?? 0)).toBeGreaterThan(20);
-    expect((play?.y ?? 0) + (play?.height ?? 0)).toBeLessThanOrEqual(844);
-    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390);
   });
 });
 

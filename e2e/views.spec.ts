@@ -13,7 +13,10 @@ test('the band goes through the views and the chapters, and a link keeps its vie
   await expect(view).toContainText('All of it');
   await showView(page, 'znodes');
   await expect(view).toContainText('hello');
-  await shownTab(page).press('ArrowRight');
+  await shownTab(page).press('ArrowLeft');
+  await expect(shownTab(page)).toHaveText('Logs');
+  await expect(page.getByTestId('view-time')).toHaveCount(0);
+  await showView(page, 'time');
   await expect(view.getByTestId('story-time')).toBeVisible();
 
   const end = await stepNumber(page);
@@ -47,12 +50,17 @@ test('an embed opens the view that it names, and without one Time, as a link doe
   }
 });
 
-test('at 200% zoom, the navigation keeps its size in CSS pixels, and the band is a sheet', async ({ page }) => {
-  await page.setViewportSize({ width: 720, height: 450 });
+test('text grows with the zoom, and Play still fits', async ({ page }) => {
   await openPage(page);
-  await expect(page.getByRole('link', { name: 'Practise' })).toHaveCSS('font-size', '18px');
-  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(720);
-  await expect(page.getByRole('tabpanel')).toHaveCount(0);
-  await page.getByRole('button', { name: 'Views' }).click();
-  await expect(page.getByRole('tabpanel', { name: 'States' })).toBeVisible();
+  await toEnd(page);
+  let before = 0;
+  for (const zoom of [1, 1.25, 1.5, 1.75, 2, 3]) {
+    await page.setViewportSize({ width: Math.round(1920 / zoom), height: Math.round(950 / zoom) });
+    const size = () =>
+      page.locator('.story-summary').evaluate((text) => Number.parseFloat(getComputedStyle(text).fontSize));
+    await expect(page.getByTestId('story')).toHaveAttribute('data-kind', zoom < 1.75 ? 'laptop' : 'phone');
+    for (const id of ['claim', 'act-kill', 'play']) await expect(page.getByTestId(id)).toBeInViewport({ ratio: 0.98 });
+    await expect.poll(async () => zoom * (await size())).toBeGreaterThan(1.02 * before);
+    before = zoom * (await size());
+  }
 });

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { viewNames } from '../../src/engine/story/view-facts';
 import { addressOf } from '../../src/state/page/routes';
+import { showView } from '../show-view';
 import { planInterview } from './make-study-aids';
 import { outcomeOf } from './outputs';
 import { readStorage, sharedLink, untilShown } from './page';
@@ -45,7 +46,7 @@ async function shareViews(page: Page): Promise<readonly Unseen[]> {
   await page.goto('/#scenario=main-job&step=120');
   await untilShown(page, { playheads: [120] });
   for (const view of viewNames.filter((name) => name !== 'time')) {
-    await page.getByTestId(`view-${view}`).click();
+    await showView(page, view);
     made.push({ kind: 'run', link: await sharedLink(page) });
   }
   // The view of the query takes precedence over that of the link.

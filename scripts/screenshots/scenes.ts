@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { showView } from '../show-view';
 
 /** Brings a new page into the state that a screenshot shows. */
 export type Scene = (page: Page) => Promise<void>;
@@ -28,7 +29,7 @@ export const scenes: Readonly<Record<string, Scene>> = {
   },
   async algorithm(page) {
     await showElection(page);
-    await page.getByTestId('view-algorithm').click();
+    await showView(page, 'algorithm');
     await page.getByText('All of it').waitFor();
   },
   async logs(page) {
@@ -39,7 +40,7 @@ export const scenes: Readonly<Record<string, Scene>> = {
   async messages(page) {
     await showElection(page);
     await stepUntil(page, /S4 is elected/);
-    await page.getByTestId('view-messages').click();
+    await showView(page, 'messages');
     await page.getByTestId('message-diagram').waitFor();
   },
   async inside(page) {
@@ -58,7 +59,7 @@ export const scenes: Readonly<Record<string, Scene>> = {
   },
   async console(page) {
     await openAtEnd(page, 'session-stale-read');
-    await page.getByTestId('view-znodes').click();
+    await showView(page, 'znodes');
     await page.getByTestId('console').getByRole('combobox').waitFor();
     for (const line of ['create /jobs', 'ls -w /jobs', 'create -e -s /jobs/job- mine', 'ls /jobs', '']) {
       await page.getByTestId('console').getByRole('textbox').fill(line);

@@ -1,21 +1,21 @@
 import { describe, expect, it } from 'vitest';
-import { viewNames } from '../../engine/story/view-facts';
 import { rowOf } from '../stage/row';
 import { heightOfRows } from '../views/logs/logs-height';
 import { timeLayout } from '../views/time/time-layout';
+import { designs } from './designs';
 import { edgesOf } from './edges-of';
-import { bottomOf, type Layout, type LayoutRequest, layoutOf, pageBox } from './layout-of';
-import { type Measures, measure } from './measures';
+import { bottomOf, type Layout, type LayoutRequest, layoutOf, pageBox, playKind } from './layout-of';
+import { type Measures, measure, measureEmbed } from './measures';
 import { pageStyles } from './page-styles';
 import { type Parts, stageParts, type ViewPart } from './parts';
 
 const laptop = measure({ width: 1440, height: 900 }, false);
 const projector = measure({ width: 1280, height: 720 }, true);
-const phone = measure({ width: 390, height: 844 }, false);
+const phone = measure({ width: 390, height: 664 }, false);
 
 const onPage = (page: Measures, parts: Parts): LayoutRequest => ({ box: pageBox(page), kind: page.kind, parts });
 const play = (page: Measures, view: ViewPart | null): Layout =>
-  layoutOf(onPage(page, { ...stageParts, shortcuts: true, controls: 'buttons', view }));
+  layoutOf({ ...onPage(page, { ...stageParts, shortcuts: true, controls: 'buttons', view }), kind: playKind(page) });
 
 const logs = (count: number): ViewPart => ({ name: 'logs', leastHeight: heightOfRows(count) });
 
@@ -93,14 +93,20 @@ function faultsOf(request: LayoutRequest): readonly string[] {
   return faults;
 }
 
+/** Play on a phone has its own tests. The other screens there are a column, as an embed is. */
+function pageIn(window, isPresenting: boolean): Measures {
+  const page = measure(window, isPresenting);
+  return page.kind === 'phone' ? measureEmbed(window) : page;
+}
+
 it('places the parts of every screen without overlap, from 320 to 2,560 px', () => {
   const widths = [320, 360, 390, 540, 700, 701, 820, 960, 1000, 1001, 1280, 1366, 1440, 1920, 2560];
-  const windows = widths.flatMap((width) => [400, 650, 950, 1440].map((height) => ({ width, height })));
+  const windows = widths.flatMap((width) => [400, 550, 650, 950, 1440].map((height) => ({ width, height })));
   const views: readonly ViewPart[] = [{ name: 'states' }, { name: 'time' }, logs(9)];
   const faults = windows.flatMap((window) =>
     [false, true]
       .flatMap((isPresenting) =>
-        views.flatMap((view) => Object.entries(requestsOn(measure(window, isPresenting), view))),
+        views.flatMap((view) => Object.entries(requestsOn(pageIn(window, isPresenting), view))),
       )
       .flatMap(([screen, request]) =>
         faultsOf(request).map((fault) => `${screen} at ${window.width}x${window.height}: ${fault}`),
@@ -116,22 +122,10 @@ it('gives seven logs on a projector the room of the disks', () => {
   expect(seven.boxes.view.height).toBeGreaterThanOrEqual(8 * 30);
 });
 
-it('leaves the cards and the claim of a phone in sight, with every view', () => {
-  for (const name of viewNames) {
-    const { bandTop, boxes } = play(phone, { ...logs(5), name });
-    expect(bandTop - bottomOf(boxes.cards), name).toBeGreaterThan(80);
-    expect(boxes.controls, name).toEqual(play(phone, null).boxes.controls);
-  }
-});
-
-it('puts the buttons at the end of the quorum’s line, and on a phone in a row above the sheet', () => {
+it('puts the buttons at the end of the quorum’s line', () => {
   for (const page of [laptop, projector]) {
     const { shortcuts, quorum } = play(page, { name: 'states' }).boxes;
     expect([shortcuts.top, shortcuts.left + shortcuts.width]).toEqual([quorum.top, page.width - page.margin]);
-  }
-  for (const view of [null, ...viewNames.map((name) => ({ name }))]) {
-    const { boxes, bandTop } = play(phone, view);
-    expect(boxes.shortcuts).toEqual({ left: 16, top: bandTop - 44, width: 358, height: 44 });
   }
 });
 
@@ -148,13 +142,22 @@ it('reflows a zoomed window, but neither a low laptop nor a small frame', () => 
   expect(measure({ width: 720, height: 405 }, true)).toMatchObject({ kind: 'projector', width: 1280, height: 720 });
 });
 
+it('keeps the height of the view on a low laptop, and a question below the header', () => {
+  for (const height of [550, 650, 720]) {
+    const page = measure({ width: 1280, height }, false);
+    const { boxes, parts } = play(page, { name: 'states' });
+    expect(boxes.view.height).toBeGreaterThan(261);
+    expect(layoutOf(onPage(page, { ...parts, isAsked: true })).boxes.caption.height).toBeGreaterThanOrEqual(30);
+  }
+});
+
 describe('spare height', () => {
   it('enlarges the run in a tall window, and goes to the messages too', () => {
     const { width, bottom, fonts, boxes } = play(measure({ width: 960, height: 950 }, false), { name: 'states' });
     const pixels = 960 / width;
     expect(fonts.small * pixels).toBeGreaterThan(15);
     expect(bottom * pixels).toBeCloseTo(950);
-    expect(boxes.messages.height).toBeGreaterThan(1.5 * play(laptop, { name: 'states' }).boxes.messages.height);
+    expect(boxes.messages.height).toBeGreaterThan(1.5 * designs.laptop.messages.usual);
   });
 
   it('enlarges a few cards on a slide, but not many', () => {
@@ -173,7 +176,7 @@ it('gives the first picture the edges of the live page', () => {
   const rules = pageStyles.split('\n');
   for (const [selector, layout] of [
     ['.story {', play(laptop, { name: 'states' })],
-    ['.story[data-kind="phone"]', play(phone, null)],
+    ['.shell .run-frame', play(phone, null)],
   ] as const) {
     const rule = rules.find((each) => each.includes(selector));
     for (const [name, value] of Object.entries(edgesOf(layout))) expect(rule).toContain(` ${name}: ${value};`);

@@ -26,7 +26,8 @@ export function uprightHeights(design: Design, parts: Parts, box: RunBox): Heigh
   if (isTablet(box)) {
     const lowest: Heights = { ...usual, claim: tabletClaim, messages: usual.messages && least };
     const share = Math.round(Math.max(0, room - totalOf(lowest)) / 3);
-    return grown(grown(lowest, 'messages', totalOf(lowest) + share, usual.messages), 'view', room);
+    const messages = Math.min(usual.messages, least + share);
+    return grown({ ...lowest, messages, view: leastView }, 'view', room);
   }
   const lowest: Heights = {
     ...usualHeights(design, parts.cards === 'fitting' ? { ...parts, cards: 'memory' } : parts),

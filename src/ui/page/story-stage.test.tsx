@@ -108,3 +108,21 @@ it('draws the tails below the small votes, which would otherwise look struck out
   const markup = stageOf('---\nservers: 3\n---\nrun until S2 sends NOTIFICATION', phone);
   expect(markup.match(/sky-ways|<canvas|sky-messages/g)).toEqual(['sky-ways', '<canvas', 'sky-messages']);
 });
+
+it('draws the pointer of a callout behind the messages, and the callout before them', () => {
+  const player = playerOf('---\nservers: 5\n---\nrun settled\n');
+  page = createPage(player);
+  const markups = [1, 2, 3].map(() => {
+    player.getState().nextScene();
+    return markupIn(
+      page,
+      <MeasuresContext value={phone}>
+        <StoryStage />
+      </MeasuresContext>,
+    );
+  });
+  const layers = markups
+    .find((markup) => markup.includes('cause-plate'))
+    .match(/\w+(?= class="cause-plate")|sky-messages/g);
+  expect(layers).toEqual(['line', 'sky-messages', 'path']);
+});

@@ -7,7 +7,7 @@ test('a lecturer elects a leader by hand', async ({ page }) => {
   await page.goto('/#scenario=raft-election');
   await expect(server(page, 'S2')).toBeVisible();
   await page.keyboard.press('Home');
-  await page.getByTestId('by-hand').click();
+  await page.getByTestId('speed').selectOption('by-hand');
   const waiting = (name: RegExp) => page.getByTestId('queues').getByRole('button', { name });
   const choose = (name: string) => page.getByTestId('menu').getByRole('button', { name, exact: true }).click();
 

@@ -1,4 +1,5 @@
 import { claim, pick, server, showView, toEnd } from '../../../../../e2e/ensemble-page';
+import { upright } from '../../../../../e2e/phones';
 import { expect, type Locator, type Page, test } from '../../../../../e2e/test';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
@@ -68,7 +69,7 @@ test('a view that was chosen in a run without clients does not hide the tree', a
 });
 
 test('a phone has the tree with the cards in a run, a lesson, a question and an embed', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
+  await page.setViewportSize(upright.viewport);
   const expectBoth = async (path: string): Promise<void> => {
     await expect(page.locator(`[data-znode="${path}"]`)).toBeInViewport();
     await expect(server(page, 'A')).toBeInViewport();

@@ -1,0 +1,113 @@
+import { claim, openPage, server, stage, toEnd } from './ensemble-page';
+import { leastSideways, leastUpright, sideways, tablet, tapInSight, upright } from './phones';
+import { expect, type Page, test } from './test';
+
+/** The main parts that are off the screen or covered, the texts below 12 px, and the controls below 40 px. */
+const faultsOn = (page: Page): Promise<string[]> =>
+  page.evaluate(() => {
+    const all = (selector: string) => [...document.querySelectorAll(selector)].filter((part) => part.checkVisibility());
+    const isHidden = (part: Element) => {
+      const { left, top, right, bottom } = part.getBoundingClientRect();
+      const isInside = left >= 0 && top >= 0 && right <= innerWidth && bottom <= innerHeight;
+      return !isInside || !part.contains(document.elementFromPoint((left + right) / 2, (top + bottom) / 2));
+    };
+    const { scrollWidth, scrollHeight } = document.documentElement;
+    const named = (fault: string, parts: Element[]) =>
+      parts.map((part) => `${fault}: ${part.ariaLabel ?? part.textContent}`);
+    return [
+      ...(scrollWidth > innerWidth || scrollHeight > innerHeight ? ['the page scrolls'] : []),
+      ...named('hidden', all('.card, .story-claim, .act-buttons button, .time-play').filter(isHidden)),
+      ...named(
+        'small text',
+        all('.card-words, .sky-messages text').filter(
+          (text) => Number.parseFloat(getComputedStyle(text).fontSize) * text.getScreenCTM().a < 11.9,
+        ),
+      ),
+      ...named(
+        'small control',
+        all('.act-buttons button, .band-bar :is(button, select), .story-undo').filter(
+          ({ offsetWidth, offsetHeight }) => Math.min(offsetWidth, offsetHeight) < 40,
+        ),
+      ),
+    ];
+  });
+
+for (const [name, phone] of Object.entries({ upright: leastUpright, sideways: leastSideways }))
+  for (const locale of ['en-US', 'zh-CN'])
+    test.describe(`the least window, ${name}, ${locale}`, () => {
+      test.use({ ...phone, locale });
+
+      test('shows the cards, the headline, Kill and pause together on every tab', async ({ page }) => {
+        await openPage(page);
+        for (let tab = 0; tab < 6; tab++) {
+          const title = await page.title();
+          await tapInSight(page.getByTestId('open-runs'));
+          await tapInSight(page.locator('[data-testid^=protocol-]:visible').nth((tab + 1) % 6));
+          await expect(page).not.toHaveTitle(title);
+          await expect(stage(page)).toBeVisible();
+          await tapInSight(page.getByTestId('nextScene'));
+          await expect.poll(() => faultsOn(page)).toEqual([]);
+          await toEnd(page);
+          await expect.poll(() => faultsOn(page)).toEqual([]);
+        }
+      });
+    });
+
+for (const [name, phone] of Object.entries({ upright, sideways }))
+  test.describe(name, () => {
+    test.use(phone);
+
+    test('a finger kills the leader, opens a view and undoes the kill, without scrolling', async ({ page }) => {
+      await page.goto('/#scenario=main-job');
+      await expect(stage(page)).toBeVisible();
+      await expect(page.getByRole('tabpanel')).toHaveCount(0);
+      await toEnd(page);
+      await tapInSight(page.getByTestId('act-kill'));
+      await expect(server(page, 'S5')).toHaveAttribute('data-life', 'down');
+      await tapInSight(page.getByTestId('play'));
+      await expect.poll(() => faultsOn(page)).toEqual([]);
+
+      await tapInSight(page.getByTestId('more-views'));
+      await tapInSight(page.getByTestId('view-time'));
+      for (const part of [page.getByRole('tabpanel', { name: 'Time' }), claim(page)])
+        await expect(part).toBeInViewport({ ratio: 0.98 });
+      await expect(stage(page)).toHaveCount(name === 'upright' ? 1 : 0);
+      if (name === 'upright') {
+        await expect(page.getByTestId('reason')).toBeHidden();
+        await tapInSight(page.getByTestId('reason-toggle'));
+      }
+      await expect(page.getByTestId('reason')).toBeInViewport({ ratio: 0.98 });
+      await tapInSight(page.getByTestId('close-view'));
+      await tapInSight(page.getByTestId('undo-choice'));
+      await expect(server(page, 'S5')).toHaveAttribute('data-life', 'up');
+    });
+  });
+
+test.describe('a low phone', () => {
+  test.use(leastUpright);
+
+  test('has the views, the speed and By hand in one menu', async ({ page }) => {
+    await openPage(page);
+    await tapInSight(page.getByRole('button', { name: 'Views' }));
+    await page.getByTestId('speed').selectOption({ label: 'By hand' });
+    await expect(stage(page)).toHaveAttribute('data-by-hand');
+    await page.getByTestId('speed').selectOption('2');
+    await expect(stage(page)).not.toHaveAttribute('data-by-hand');
+    await tapInSight(page.getByTestId('view-states'));
+    await expect(page.getByRole('tabpanel', { name: 'States' })).toBeInViewport({ ratio: 0.98 });
+    await tapInSight(page.getByRole('button', { name: 'Views' }));
+    await tapInSight(page.getByTestId('close-view'));
+    await expect(page.getByRole('tabpanel')).toHaveCount(0);
+  });
+});
+
+test.describe('a tablet', () => {
+  test.use(tablet);
+
+  test('has the view open below the whole stage', async ({ page }) => {
+    await openPage(page);
+    await expect(page.getByRole('tabpanel', { name: 'States' })).toBeInViewport({ ratio: 0.98 });
+    await expect(page.locator('[data-wire]').first()).toBeInViewport();
+    await expect.poll(() => faultsOn(page)).toEqual([]);
+  });
+});
