@@ -80,5 +80,5 @@ export interface RunBox {
   /** What the screen keeps above the run, in the same element. */
   readonly top?: number;
   /** Replaces the usual margin, if the screen has one of its own. */
-  readonly margin?: number;
+  readonly margin?: number | undefined;
 }

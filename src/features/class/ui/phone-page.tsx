@@ -1,3 +1,4 @@
+import type { CSSProperties } from 'react';
 import { type JSX, type SyntheticEvent, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { useWords } from '../../../engine/i18n/use-words';
@@ -7,6 +8,7 @@ import { Button, Field, Input, Notice, verbatim } from '../../../ui/controls';
 import { CopyField } from '../../../ui/files/copy-field';
 import { reloadPage } from '../../../ui/late/reload-page';
 import { useLoaded } from '../../../ui/late/use-loaded';
+import { usePictureRoom } from '../../../ui/layout/picture-room';
 import { useHeading } from '../../../ui/screen/use-heading';
 import { codePattern, readRoom, shownCode } from '../model/keys';
 import { missesIn, packMisses } from '../model/misses';
@@ -73,6 +75,7 @@ function Seat({ session, loadCourse }: Loading & { readonly session: PhoneSessio
   const t = useWords();
   const main = usePageStore();
   const { seat, link, scene, isLecturerHere } = useStore(session.store);
+  const room = usePictureRoom();
   const course = useLoaded(scene === null ? null : loadCourse, scene);
   if (codePattern.test(seat.room) && (link === 'noRoom' || link === 'guesses'))
     return <JoinForm loadCourse={loadCourse} first={seat.room} problem={`class.join.${link}`} />;
@@ -91,7 +94,14 @@ function Seat({ session, loadCourse }: Loading & { readonly session: PhoneSessio
   }
   const status = link === 'online' ? (isLecturerHere ? '' : t('class.away')) : t('class.link', { link });
   return (
-    <main className="class-phone" data-testid="class-phone" data-stop={scene?.place?.stop}>
+    <main
+      className="class-phone"
+      style={{ '--picture-width': room?.width } as CSSProperties}
+      data-place={room?.place}
+      data-low={room?.isLow || undefined}
+      data-testid="class-phone"
+      data-stop={scene?.place?.stop}
+    >
       <h1>{t('class.named', { code: shownCode(seat.room) })}</h1>
       <p className="class-trouble" role="status">
         {status}

@@ -132,8 +132,8 @@ function Played({ report: { chapters, moments, quotes }, run, playFrom, simulate
 /** The present sentence, the stage and the time line, in the frame of a lesson. */
 function Picture({ quotes }: Pick<Report, 'quotes'>): JSX.Element {
   const t = useWords();
-  const { kind } = useMeasures(false);
-  const layout = useLayoutOf(stopStage(kind, { picture: 'time' }));
+  const { kind, width } = useMeasures(false);
+  const layout = useLayoutOf(stopStage(kind, { picture: 'time' }, kind === 'phone' ? { width } : {}));
   const pause = usePlayer((state) => state.pause);
   const scene = useScene();
   const { says, because, proof } = scene?.claim ?? {};

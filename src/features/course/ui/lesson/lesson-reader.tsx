@@ -5,24 +5,26 @@ import {
   type ReactNode,
   useCallback,
   useDeferredValue,
+  useLayoutEffect,
+  useMemo,
   useRef,
   useState,
 } from 'react';
 import type { Link } from '../../../../engine/lessons/lesson';
 import { projected, textOf, titleOf } from '../../../../engine/lessons/lesson-text';
 import type { PerformedLesson, PerformedStop } from '../../../../engine/lessons/perform-lesson';
-import { isTask, stopsInSight } from '../../../../engine/lessons/position';
+import { isAsking, isTask, stopsInSight } from '../../../../engine/lessons/position';
 import { factsOfView } from '../../../../engine/story/view-facts';
 import { PageProvider, usePage } from '../../../../state/page/use-page';
-import { useStoryMeasures } from '../../../../ui/layout/use-story';
+import { useMeasures } from '../../../../ui/layout/measures';
 import { PagesAhead } from '../pdf/pages-ahead';
 import { PdfPage, PdfText } from '../pdf/pdf-page';
 import { OnGoalReached } from '../picture/stop-headline';
 import { pictureOf, StopPicture, type StopPictureProps } from '../picture/stop-picture';
-import type { StageRoom } from '../picture/stop-stage';
 import { useStopPage } from '../picture/use-stop-page';
 import { SlideText } from '../present/slide-text';
 import { LessonTools } from './lesson-tools';
+import { pinnedPicture } from './pinned-picture';
 import { ResponsesContext } from './prose';
 import { SourceList } from './source-list';
 import { type Choice, isTurnedBy, StopSection } from './stop-section';
@@ -42,15 +44,12 @@ export interface LessonReaderProps {
   readonly children?: ReactNode;
 }
 
-/** On a phone, the picture has this height, unless its stop is `data-tall`. So it never grows over the text that is being read. */
-const pinnedHeight = 440;
-/** The headline and the controls take the rest. */
-const pinnedStage: StageRoom = { height: pinnedHeight - 122 };
-
 /** The text scrolls, the picture stays, and the run follows the text. */
 export function LessonReader(props: LessonReaderProps): JSX.Element {
   const { lesson, stop, moveTo, follow, caption, tools, children } = props;
-  const { kind } = useStoryMeasures();
+  const measures = useMeasures(false);
+  const { kind } = measures;
+  const pinned = useMemo(() => pinnedPicture(measures), [measures]);
   const language = usePage((page) => page.language);
   const [choices, setChoices] = useState<Readonly<Record<number, Choice | undefined>>>({});
   const [solved, setSolved] = useState<readonly PerformedStop[]>([]);
@@ -63,7 +62,7 @@ export function LessonReader(props: LessonReaderProps): JSX.Element {
   const [furthest, setFurthest] = useState(stop);
   if (stop > furthest) setFurthest(stop);
   const text = useRef<HTMLElement>(null);
-  const goTo = useReadingLine({ text, stop, moveTo });
+  const goTo = useReadingLine({ text, stop, moveTo, arrangement: pinned?.place });
   const inSight = lesson.stops.slice(0, stopsInSight(lesson, furthest, isAnswered));
   const last = inSight.length - 1;
   const isWaiting = inSight[last] !== undefined && isTask(inSight[last]) && !isAnswered(last);
@@ -78,8 +77,38 @@ export function LessonReader(props: LessonReaderProps): JSX.Element {
     const each = lesson.stops[at];
     return each && factsOfView(pictureOf(each, isTurnedBy(each, choices[at]), kind)).isScaled;
   };
+  const isInline = pinned?.place === 'inline';
+  const isAsked = present !== undefined && isAsking(present, isTurnedBy(present, choices[shown]));
+  const side = useRef<HTMLDivElement>(null);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each new picture begins unscrolled
+  useLayoutEffect(() => void side.current?.scrollTo(0, 0), [shown, isAsked]);
+  const picture = (
+    <div ref={side} className="lesson-side" data-asking={isAsked || undefined} data-tall={isTall(shown)}>
+      <PagesAhead lesson={lesson} at={stop} />
+      {present?.hasNoRun && (
+        <div className="lesson-slide" inert>
+          {present.page !== undefined ? (
+            <PdfPage pdf={lesson.pdf} page={present.page} />
+          ) : (
+            <SlideText text={textOf(present, language)} blocks={projected(present, textOf(present, language).blocks)} />
+          )}
+        </div>
+      )}
+      {present && !present.hasNoRun && (
+        <OnGoalReached value={solve}>
+          <Picture
+            stop={present}
+            isTurned={isTurnedBy(present, choices[shown])}
+            kind={kind}
+            pointed={pointed}
+            room={pinned?.stage}
+          />
+        </OnGoalReached>
+      )}
+    </div>
+  );
   return (
-    <main className="lesson" style={{ '--pinned': pinnedHeight } as CSSProperties} data-testid="lesson">
+    <main className="lesson" style={pinned?.style as CSSProperties} data-place={pinned?.place} data-testid="lesson">
       <article ref={text} className="lesson-text">
         <header>
           <p>{caption}</p>
@@ -105,6 +134,7 @@ export function LessonReader(props: LessonReaderProps): JSX.Element {
               <StopSection stop={each} choice={choices[i]} choose={(choice) => choose(i, choice)} />
               {each.page !== undefined && <PdfText pdf={lesson.pdf} page={each.page} />}
             </section>
+            {isInline && <div className="lesson-slot">{i === shown && picture}</div>}
           </ResponsesContext>
         ))}
         <footer className={isWaiting ? 'lesson-hidden' : undefined}>
@@ -112,32 +142,7 @@ export function LessonReader(props: LessonReaderProps): JSX.Element {
           {!isWaiting && children}
         </footer>
       </article>
-      <div className="lesson-side" data-tall={isTall(shown)}>
-        <PagesAhead lesson={lesson} at={stop} />
-        {present?.hasNoRun && (
-          <div className="lesson-slide" inert>
-            {present.page !== undefined ? (
-              <PdfPage pdf={lesson.pdf} page={present.page} />
-            ) : (
-              <SlideText
-                text={textOf(present, language)}
-                blocks={projected(present, textOf(present, language).blocks)}
-              />
-            )}
-          </div>
-        )}
-        {present && !present.hasNoRun && (
-          <OnGoalReached value={solve}>
-            <Picture
-              stop={present}
-              isTurned={isTurnedBy(present, choices[shown])}
-              kind={kind}
-              pointed={pointed}
-              room={kind === 'phone' ? pinnedStage : undefined}
-            />
-          </OnGoalReached>
-        )}
-      </div>
+      {!isInline && picture}
     </main>
   );
 }

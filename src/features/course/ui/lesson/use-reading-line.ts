@@ -4,6 +4,8 @@ interface ReadingLine {
   /** Its children with `data-stop` are the stops. */
   readonly text: RefObject<HTMLElement | null>;
   readonly stop: number;
+  /** When it changes, as on a phone that is turned, the text has moved, and the stop returns to the line. */
+  readonly arrangement: string | undefined;
   moveTo(stop: number): void;
 }
 
@@ -11,7 +13,7 @@ interface ReadingLine {
  * Calls `moveTo` when the reader scrolls another stop to the line at which they read: the `scroll-margin-top` of the stops.
  * If `stop` changes for another reason, it scrolls there. The function that it returns changes the stop without scrolling.
  */
-export function useReadingLine({ text, stop, moveTo }: ReadingLine): (stop: number) => void {
+export function useReadingLine({ text, stop, arrangement, moveTo }: ReadingLine): (stop: number) => void {
   const known = useRef<number | null>(null);
   /** The stop at the line, which is not the present one after a click on another. */
   const atLine = useRef<number | null>(null);
@@ -20,13 +22,15 @@ export function useReadingLine({ text, stop, moveTo }: ReadingLine): (stop: numb
     known.current = chosen;
     moveTo(chosen);
   };
+  const arranged = useRef(arrangement);
   useLayoutEffect(() => {
-    if (known.current === stop) return;
+    if (known.current === stop && arranged.current === arrangement) return;
+    arranged.current = arrangement;
     known.current = stop;
     if (stop === 0) window.scrollTo(0, 0);
     else sectionsIn(text.current)[stop]?.scrollIntoView();
     atLine.current = stopAtLine(sectionsIn(text.current));
-  }, [stop, text]);
+  }, [stop, arrangement, text]);
   const follow = useEffectEvent((): void => {
     const found = stopAtLine(sectionsIn(text.current));
     if (found !== atLine.current) choose(found);

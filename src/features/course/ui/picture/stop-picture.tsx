@@ -18,6 +18,7 @@ import { useDeselect } from '../../../../ui/hooks/use-deselect';
 import { useLife } from '../../../../ui/hooks/use-life';
 import { late } from '../../../../ui/late/late';
 import type { Kind } from '../../../../ui/layout/measures';
+import { usePictureRoom } from '../../../../ui/layout/picture-room';
 import { useLayoutOf } from '../../../../ui/layout/use-layout';
 import { MeasuresContext } from '../../../../ui/layout/use-story';
 import { RunFrame } from '../../../../ui/page/run-frame';
@@ -74,7 +75,9 @@ function RunPicture({
   const view = isFull ? viewIn(stretch.entry, picture) : viewBelow(stretch.entry, picture);
   const PictureInStop = view && views[view].PictureInStop;
   const cardCount = stretch.trace.setup.processes.length;
-  const layout = useLayoutOf(stopStage(kind, { picture, hasViewBelow: view !== null, cardCount }, room));
+  const onPhone = usePictureRoom();
+  const stageRoom = kind === 'phone' ? { ...onPhone, ...room } : room;
+  const layout = useLayoutOf(stopStage(kind, { picture, hasViewBelow: view !== null, cardCount }, stageRoom));
   const hidesStage = isFull ? view !== null : viewOf(picture) !== null && isCrowded(stop, picture, kind);
   const text = textOf(
     stop,
@@ -88,7 +91,7 @@ function RunPicture({
   });
   useDeselect();
   useLife(isSealed ? 'none' : 'heartbeats');
-  const size = { '--width': layout.width } as CSSProperties;
+  const size = { '--width': layout.width, '--margin': stageRoom?.margin } as CSSProperties;
   return (
     <MeasuresContext value={layout.around}>
       <div
@@ -96,6 +99,7 @@ function RunPicture({
         className="story stop-picture"
         style={size}
         data-kind={layout.kind}
+        data-low={stageRoom?.isLow || undefined}
         data-picture={picture}
         data-pointing={stretch.trace.setup.processes.some(({ name }) => name === pointed) || undefined}
         data-view-height={factsOfView(viewOf(picture)).height}

@@ -16,9 +16,15 @@ export const stopWidths: Readonly<Record<Kind, number>> = {
 /** What a screen can give to the stage of a stop, if that is not the usual. */
 export interface StageRoom {
   readonly width?: number;
+  readonly margin?: number;
   /** The stage takes it only if no view follows. */
   readonly height?: number | undefined;
+  /** Whether the arcs above a view give way. */
+  readonly isLow?: boolean;
 }
+
+/** With less, a phone's stage would lose its arcs or its lanes. */
+const leastOnPhone = { disks: 200, time: 280 };
 
 interface StopContent {
   readonly picture: Picture;
@@ -36,11 +42,13 @@ export function stopStage(
   const hasMainView = hasViewBelow && viewOf(picture) === null;
   // The disks say who has written what into the tree. Only a laptop always has room for both.
   const hasDisks = picture === 'disks' || (isTime && kind !== 'phone') || (hasMainView && kind === 'laptop');
+  const least = kind !== 'phone' ? 0 : isTime ? leastOnPhone.time : hasDisks ? leastOnPhone.disks : 0;
+  const height = hasViewBelow || room.height === undefined ? undefined : Math.max(least, room.height);
   return {
-    box: { width: room.width ?? stopWidths[kind], height: hasViewBelow ? undefined : room.height },
+    box: { width: room.width ?? stopWidths[kind], height, margin: room.margin },
     kind: kind === 'laptop' ? 'compact' : kind,
     parts: {
-      messages: hasMainView && kind !== 'laptop' ? 'low' : true,
+      messages: (hasMainView && kind !== 'laptop') || (hasViewBelow && room.isLow) ? 'low' : true,
       cards: hasDisks ? 'whole' : 'memory',
       // Without disks, the epoch and the session of a client move up.
       hasExtraRow: picture === 'cards',
