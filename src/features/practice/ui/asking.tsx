@@ -75,6 +75,12 @@ function Question({ entry, prompt, reason, how, answer, isHomework = false }: As
       },
     });
   });
+  const isPhone = measures.kind === 'phone';
+  const skip = (
+    <Button data-testid="study-skip" onClick={() => answer(null)}>
+      {t(isHomework ? 'study.homework.skip' : 'study.skip')}
+    </Button>
+  );
   return (
     <>
       <div className="study-stage" data-tapped={isTapped || undefined} data-deciding={prompt.by ?? flight?.to}>
@@ -85,12 +91,10 @@ function Question({ entry, prompt, reason, how, answer, isHomework = false }: As
       </div>
       <Headline claim={say(prompt.asks)} reason={reason ?? say(prompt.hint)} />
       <div className="study-row">
-        <Button data-testid="study-skip" onClick={() => answer(null)}>
-          {t(isHomework ? 'study.homework.skip' : 'study.skip')}
-        </Button>
+        {!isPhone && skip}
         {aside !== '' && !prompt.figure && <p className="study-caption is-aside">{aside}</p>}
       </div>
-      {measures.kind === 'phone' || prompt.figure ? null : (
+      {isPhone || prompt.figure ? null : (
         <div className="study-past" style={pastStyle}>
           <MeasuresContext value={{ ...measures, width: measures.width * pastShare }}>
             <StoryTime />
@@ -103,6 +107,7 @@ function Question({ entry, prompt, reason, how, answer, isHomework = false }: As
           {how ?? t(`study.how.${prompt.input === 'number' && isNumber(prompt.answer) ? 'numeric' : prompt.input}`)}
         </p>
         <Inputs prompt={prompt} answer={answer} isHomework={isHomework} />
+        {isPhone && skip}
       </div>
     </>
   );

@@ -18,6 +18,13 @@ interface ExplainProps {
 /** On a phone, new text appears below the edge of the screen. */
 const reveal = (part: HTMLElement | null): void => void part?.scrollIntoView({ block: 'nearest' });
 
+/** If the window cannot show all of it, the first point matters most. */
+function revealWithPoints(further: HTMLElement | null): void {
+  reveal(further);
+  const points = further?.previousElementSibling;
+  if (points && points.getBoundingClientRect().top < 0) points.scrollIntoView();
+}
+
 /** Thirty seconds aloud. Then the points appear, and the question that an interviewer would ask next. */
 export function Explain({
   exercise: { title, points, followUp, notes },
@@ -49,7 +56,7 @@ export function Explain({
           </Check>
         ))}
       </section>
-      <aside className="study-further" ref={reveal}>
+      <aside className="study-further" ref={revealWithPoints}>
         {/* Below a folded follow-up, it would read as the reply. */}
         {notes && <p className="study-notes">{say(notes)}</p>}
         {followUp && <FollowUp asks={say(followUp.asks)} reply={say(followUp.reply)} />}

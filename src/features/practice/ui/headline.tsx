@@ -12,7 +12,12 @@ export function Headline({ claim, reason }: HeadlineProps): JSX.Element {
   const measures = useStoryMeasures();
   const heading = useRef<HTMLHeadingElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: each new text takes the focus
-  useEffect(() => heading.current?.focus({ preventScroll: true }), [claim]);
+  useEffect(() => {
+    heading.current?.focus({ preventScroll: true });
+    // A small window may have scrolled to the last answer.
+    window.scrollTo(0, 0);
+    heading.current?.scrollIntoView({ block: 'nearest' });
+  }, [claim]);
   // On a phone, the page would move the question itself into the small line.
   const { claimFit, reasonFit } =
     measures.kind === 'phone' ? { claimFit: 'small', reasonFit: 'small' } : sayingOf(claim, reason, measures);

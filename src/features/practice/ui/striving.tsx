@@ -18,11 +18,10 @@ import { PartitionDialog } from '../../../ui/actions/menu/partition-dialog';
 import { NoticeLine, useIsNoticed } from '../../../ui/caption/notice-line';
 import { Button } from '../../../ui/controls';
 import { useIsOver, useScene } from '../../../ui/layout/use-story';
-import { StoryTime } from '../../../ui/views/time/story-time';
-import { PlayButtons } from '../../../ui/views/time/time-buttons';
 import type { Exercise, Prompt } from '../model/exercise';
 import type { AskingProps } from './asking';
 import { ExerciseStage } from './exercise-frame';
+import { GoalTime } from './goal-time';
 import { Headline } from './headline';
 import { useOwnPage } from './use-run';
 import { useRunKeys } from './use-run-keys';
@@ -154,10 +153,7 @@ function Goal({ entry, prompt, answer, solved, moves, isHomework }: StrivingProp
           </Button>
         )}
       </div>
-      <div className="study-time">
-        <StoryTime />
-        <PlayButtons />
-      </div>
+      <GoalTime />
       {isSplitting && <PartitionDialog />}
     </>
   );

@@ -1,4 +1,4 @@
-import { type JSX, type ReactNode, Suspense, useLayoutEffect } from 'react';
+import { type CSSProperties, type JSX, type ReactNode, Suspense, useLayoutEffect } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import { factsOf } from '../../../state/page/routes';
 import { usePage } from '../../../state/page/use-page';
@@ -7,6 +7,7 @@ import { Header } from '../../../ui/header/header';
 import { ScreenTabs, SectionTabs } from '../../../ui/header/section-tabs';
 import { useKeys } from '../../../ui/keys/use-keys';
 import { useMeasures } from '../../../ui/layout/measures';
+import { usePictureRoom } from '../../../ui/layout/picture-room';
 import { MeasuresContext } from '../../../ui/layout/use-story';
 import { WaitingTitle } from '../../../ui/screen/waiting-screen';
 import styles from './sheets.css?url';
@@ -20,6 +21,7 @@ import './exercise.css';
 /** The frame around a screen of the study mode. */
 export function StudyPage({ study, children }: { readonly study: Study; readonly children: ReactNode }): JSX.Element {
   const measures = useMeasures(false);
+  const room = usePictureRoom();
   const section = usePage(({ where }) => factsOf(where.route).section);
   useLayoutEffect(() => {
     window.scrollTo(0, 0);
@@ -36,7 +38,14 @@ export function StudyPage({ study, children }: { readonly study: Study; readonly
       <MeasuresContext value={measures}>
         <link rel="stylesheet" href={styles} precedence="study" />
         <UnsavedBar store={study.store} />
-        <div className="story study" data-kind={measures.kind} data-testid="study">
+        <div
+          className="story study"
+          style={{ '--picture-width': room?.width } as CSSProperties}
+          data-kind={measures.kind}
+          data-place={room?.place}
+          data-low={room?.isLow || undefined}
+          data-testid="study"
+        >
           {section === 'practise' ? (
             <PractiseHeader />
           ) : (
