@@ -23,6 +23,7 @@ import { branchName } from '../../../ui/panels/branch-name';
 import type { SharedTime } from '../../../ui/views/time/story-time';
 import { TimeView } from '../../../ui/views/time/time-view';
 import { pairHeights } from './pair-heights';
+import { heightOnPhone, type ShortRoom } from './short-room';
 import { ShortStory } from './short-story';
 import { toldTallies } from './told-tallies';
 import '../../../ui/layout/compact.css';
@@ -35,12 +36,13 @@ interface HalfProps {
   readonly time: SharedTime;
   /** Whether there is room for only one picture: on a phone and in a frame. */
   readonly isShort: boolean;
+  readonly room: ShortRoom | null;
   /** Whether only the other run has a new sentence. */
   readonly isSilent: boolean;
 }
 
 /** One of the two runs. It becomes the current run when the user clicks it or moves the focus into it. */
-export function Half({ side, pair, page, answer, time, isShort, isSilent }: HalfProps): JSX.Element {
+export function Half({ side, pair, page, answer, time, isShort, room, isSilent }: HalfProps): JSX.Element {
   const store = usePageStore();
   const t = useWords();
   const hasRule = pair.crux !== undefined;
@@ -63,11 +65,13 @@ export function Half({ side, pair, page, answer, time, isShort, isSilent }: Half
       >
         {isShort ? (
           <ShortStory
-            page={page}
+            page={{ ...page, width: room?.width ?? page.width }}
             markedDisk={markedDisk}
             time={time}
             height={
-              page.kind === 'phone' ? (hasCards ? 196 : 176) : (page.height - (hasRule ? pairHeights.rule : 0)) / 2 - 62
+              page.kind === 'phone'
+                ? heightOnPhone(room, hasCards)
+                : (page.height - (hasRule ? pairHeights.rule : 0)) / 2 - 62
             }
             hasCards={hasCards}
           >

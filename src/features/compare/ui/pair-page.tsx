@@ -12,9 +12,11 @@ import { Half } from './half';
 import { PairBar, PairSigns } from './pair-bar';
 import { pairStyle } from './pair-heights';
 import { RuleLine } from './rule-line';
+import { shortRoom } from './short-room';
 import { silentSide } from './silent-side';
 import { useSharedTime } from './use-shared-time';
 import './lock-step.css';
+import './low-window.css';
 import './pair-summary.css';
 
 interface PairPageProps {
@@ -34,6 +36,7 @@ export function PairPage({ answer, embeddedBar = 0 }: PairPageProps): JSX.Elemen
   const page = useMeasures(isPresenting, embeddedBar);
   if (pair === null) return null;
   const isShort = isEmbedded || page.kind === 'phone';
+  const room = isEmbedded ? null : shortRoom(page);
   return (
     <MeasuresContext value={page}>
       <div
@@ -41,12 +44,13 @@ export function PairPage({ answer, embeddedBar = 0 }: PairPageProps): JSX.Elemen
         style={pairStyle}
         data-kind={page.kind}
         data-short={isShort || undefined}
+        data-low={room !== null || undefined}
         data-testid="pair"
       >
         {isEmbedded ? null : <RunHeader />}
         {pair.crux && <RuleLine runs={pair.runs} />}
         <main className="pair-runs" aria-label={t('lock-step.title')}>
-          <Halves {...{ pair, page, answer, isShort }} />
+          <Halves {...{ pair, page, answer, isShort, room }} />
         </main>
         {isPresenting && !isShort ? <PairSigns pair={pair} /> : <PairBar pair={pair} />}
       </div>
