@@ -3,12 +3,12 @@ import { expect, type Locator, test } from './test';
 
 test.use({ viewport: { width: 1280, height: 720 } });
 
-const everyView = ['states', 'algorithm', 'logs', 'znodes', 'time', 'messages'];
+const withZnodes = ['states', 'algorithm', 'logs', 'znodes', 'time'];
 const withLogs = ['states', 'algorithm', 'logs', 'time'];
 const withoutLogs = ['states', 'algorithm', 'time'];
 const runs = {
-  'main-job': everyView,
-  'session-stale-read': everyView,
+  'main-job': withZnodes,
+  'session-stale-read': withZnodes,
   'raft-election': withLogs,
   'paxos-one-value': withLogs,
   'multi-paxos-leader-dies': withLogs,
@@ -41,4 +41,24 @@ for (const [scenario, views] of Object.entries(runs))
       await expect(page.getByTestId(name === 'time' ? 'story-time' : name)).toBeVisible();
       expect.soft(await smallTextsIn(page.locator('.band-view')), name).toEqual([]);
     }
+  });
+
+for (const scenario of ['main-job', 'session-stale-read'])
+  test(`Messages of ${scenario} fills a laptop with more rows, and a projector with text of 24 pixels`, async ({
+    page,
+  }) => {
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await page.goto(`/#scenario=${scenario}&step=1&view=messages`);
+    const view = page.getByTestId('messages');
+    const rows = view.locator('[data-row]');
+    await expect(view).toBeVisible();
+    await page.keyboard.press('End');
+    await expect.poll(() => rows.count()).toBeGreaterThan(5);
+    const [count, size] = [await rows.count(), await view.evaluate((each) => getComputedStyle(each).fontSize)];
+    await page.keyboard.press('f');
+    await expect.poll(() => rows.count()).toBeGreaterThanOrEqual(count + 8);
+    await expect(view).toHaveCSS('font-size', size);
+    await page.keyboard.press('s');
+    await expect(page.locator('[data-kind=projector] [data-row]').first()).toBeAttached();
+    await expect.poll(() => smallTextsIn(view)).toEqual([]);
   });

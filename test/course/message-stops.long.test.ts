@@ -38,7 +38,7 @@ async function pictureOf(id, room, stretch = stretchOf(stops.get(id), true), lan
   const above = choicesHeight * room.zoom;
   const zoom = zoomToFit(span, room.height - above, room.zoom);
   return {
-    rows: draw(diagramAt(layout, to), { ...span, families: entry.portrait.families }).rows,
+    rows: draw(diagramAt(layout, to), span).rows,
     zoom,
     width: zoom * columns.width,
     height: above + zoom * (sizes.namesHeight + span.bottom - span.top),

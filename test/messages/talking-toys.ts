@@ -31,7 +31,6 @@ function step(state, event) {
 const plain = (text) => ({ id: 'story.plain', values: { text } });
 const portrait = {
   label: ({ text }) => ({ ...plain(text), isHeartbeat: /^p[io]ng/.test(text), isRefusal: text === 'no' }),
-  message: () => ({ family: 'hint' }),
   request: () => 'order',
   outcome: ({ outcome }) => ({ status: 'ok', error: null, value: outcome.result }),
 };
@@ -59,8 +58,7 @@ export const options = { ...columns([p1], [p2], [p3]), showsAll: false, t: creat
 export const exchangeIn = (trace) => exchangeOf(trace, portrait, annotator);
 export const layoutOf = (trace, changes = {}) => layOut(exchangeIn(trace), { ...options, ...changes });
 export const stillDiagram = (...all) => finish(stillDiagramInParts(...all));
-export const drawWhole = (diagram, more = {}) =>
-  draw(diagram, { top: 0, bottom: diagram.height, families: [], ...more });
+export const drawWhole = (diagram, more = {}) => draw(diagram, { top: 0, bottom: diagram.height, ...more });
 export const drawn = (trace, changes = {}, step = trace.steps.length) =>
   drawWhole(diagramAt(layoutOf(trace, changes), step));
 

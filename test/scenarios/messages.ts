@@ -32,7 +32,7 @@ export async function problemsOfMessages(trace: AnyTrace, entry: ProtocolEntry):
   return [...new Set([...problems, ...problemsOfFlights(exchange, everything)])];
 }
 
-const rowsOf = (diagram: Diagram) => draw(diagram, { top: 0, bottom: diagram.height, families: [] }).rows;
+const rowsOf = (diagram: Diagram) => draw(diagram, { top: 0, bottom: diagram.height }).rows;
 
 /** Each text stays in its row, so it can only overlap the texts of that row. */
 function* problemsOfLabels(diagram: Diagram): Generator<string> {

@@ -141,7 +141,7 @@ export interface LogCell {
 
 export interface MessageFigure {
   readonly name: string;
-  /** One of the portrait's families. It selects the shape and the colour. */
+  /** One of the portrait's families. The list of events filters by it. */
   readonly family: string;
   /** A short text next to the name: a zxid or the vote. */
   readonly label: string;

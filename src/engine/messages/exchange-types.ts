@@ -47,7 +47,6 @@ export interface Send {
   readonly label: MessageLabel;
   /** Equal for equal labels. */
   readonly wording: string;
-  readonly family: string;
   readonly messages: readonly SentMessage[];
   readonly folded: 'heartbeat' | 'retry' | null;
 }

@@ -137,13 +137,11 @@ function sendsOf(
     const previous = sends.findLastIndex(({ messages }) => messages.some((other) => other.to === to));
     let send = sends.find((other, i) => i > previous && other.wording === wording);
     if (send === undefined) {
-      const { family } = portrait.message(content, setup);
       send = {
         step: step.index,
         from,
         label,
         wording,
-        family,
         messages: [],
         folded: label.isHeartbeat ? 'heartbeat' : 'retry',
       };

@@ -1,9 +1,11 @@
 import type { StepContext } from '../kernel/annotator';
 import type { ProtocolTypes } from '../kernel/protocol';
-import { actorOf, frameInterval, worldAfter, worldAt } from '../kernel/run';
+import { actorOf, frameInterval, repeatStep, worldAfter, worldAt } from '../kernel/run';
 import type { Step, Trace } from '../kernel/trace';
-import { slice } from '../kernel/vector';
+import { at, slice } from '../kernel/vector';
 import type { World } from '../kernel/world';
+import { cachedStep } from '../kernel/world-cache';
+import { findOrAdd } from './recent';
 
 /** The world after a step. */
 export type Worlds<P extends ProtocolTypes> = (index: number) => World<P>;
@@ -22,6 +24,24 @@ export function worldsOf<P extends ProtocolTypes>(trace: Trace<P>): Worlds<P> {
       [previous, world] = [world, worldAfter(trace, world, step)];
     known = index;
     return world;
+  };
+}
+
+/** For steps that are only roughly in order. It keeps the worlds of its last few replays. */
+export function nearbyWorldsOf<P extends ProtocolTypes>(trace: Trace<P>): Worlds<P> {
+  const replays: { readonly first: number; readonly worlds: World<P>[] }[] = [];
+  return (index) => {
+    const wanted = at(trace.steps, index);
+    if (!wanted || trace.derivedWorld || cachedStep(trace.setup, wanted)) return worldAt(trace, index);
+    const first = index - (index % frameInterval);
+    const { worlds } = findOrAdd(
+      replays,
+      (replay) => replay.first === first,
+      () => ({ first, worlds: [] }),
+    );
+    for (const step of slice(trace.steps, first + worlds.length, index + 1))
+      worlds.push(repeatStep(trace, worlds.at(-1) ?? worldAt(trace, first - 1), step));
+    return worlds[index - first] ?? worldAt(trace, index);
   };
 }
 

@@ -1,5 +1,6 @@
 import type { ProtocolEntry } from '../kernel/entry';
 import { chooseLanes } from '../messages/choose-lanes';
+import { stagePaints } from '../messages/diagram/stage-paints';
 import { exchangeOf } from '../messages/exchange';
 import { figureInParts } from '../messages/figure/figure';
 import { pictureInParts, pictureWidth } from '../messages/figure/picture';
@@ -25,7 +26,7 @@ export function writeSvg(
       ...steps,
       lanes,
       showsAll: hasEveryStep,
-      families: portrait.families,
+      paints: stagePaints(trace, entry.story),
       t: words,
       width: pictureWidth(lanes),
       chapters: finish(chaptersWithin({ trace, entry, words }, steps, notes)),

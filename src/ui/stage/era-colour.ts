@@ -1,10 +1,7 @@
-import { type Coloured, type Era, usualColour } from '../../engine/kernel/story';
+import type { Coloured, Era } from '../../engine/kernel/story';
+import { colourOfEra } from '../../engine/story/colour-of-era';
 
-/** Epoch 0 has no colour, because nobody leads it. */
-export const eraName = (era: Era): string =>
-  typeof era === 'number' ? (era < 1 ? 'none' : String(usualColour(era))) : (outcomeColours[era] ?? era);
-
-const outcomeColours: Partial<Record<Era, string>> = { commit: '2', abort: '3' };
+export const eraName = (era: Era): string => String(colourOfEra(era));
 
 /** Amber if nobody leads, ink if there are no epochs. */
 export function eraColour(era: Era, shade: '' | '-soft' | '-mid' = ''): string {

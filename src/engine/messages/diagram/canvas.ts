@@ -4,7 +4,7 @@ import type { DrawOptions, Sign, Target } from './drawing';
 import type { LabelText } from './label-text';
 import { blankSize } from './row-size';
 import type { MessageRow } from './rows';
-import { familyPaints, type Paint, type Rectangle, type Shape, sizes } from './shapes';
+import { type Paint, type Rectangle, type Shape, sizes } from './shapes';
 
 export type DrawContext = DrawOptions & Pick<Diagram, 'draft' | 'step'>;
 
@@ -17,10 +17,10 @@ export interface Canvas extends DrawContext {
 }
 
 /** The colour of a blank gives nothing away. */
-export function paintOf({ families, blanks }: DrawContext, { send, label }: MessageRow): Paint {
+export function paintOf({ paints, blanks }: DrawContext, { send, label }: MessageRow): Paint {
   if (blanks?.has(label.fullText)) return 'ink';
   if (send.label.isRefusal) return 'bad';
-  return familyPaints[families.indexOf(send.family) % familyPaints.length] ?? 'ink';
+  return paints?.ofSend(send) ?? 'ink';
 }
 
 /** A label for a tooltip or a text alternative. */

@@ -3,7 +3,7 @@ import { type Canvas, drawBlank, wordsOf } from './canvas';
 import { type MarkBox, markBoxes } from './mark-boxes';
 import { markHeight, markLineHeight } from './row-size';
 import { isOutcome, type MarkRow } from './rows';
-import { type BoxShape, type Paint, type Rectangle, sizes } from './shapes';
+import { type BoxShape, eraPaints, type Paint, type Rectangle, sizes } from './shapes';
 
 interface MarkLook {
   readonly box: Pick<BoxShape, 'fill' | 'stroke' | 'radius'>;
@@ -33,6 +33,12 @@ const looks: Readonly<Record<Mark['kind'], MarkLook>> = {
   waiting: minor,
   note: minor,
 };
+
+/** A leader is solid, like its card. */
+const roleLook = (fill: Paint): MarkLook =>
+  eraPaints.some((solid) => solid === fill)
+    ? { box: { fill, radius: 2 }, text: 'background', isBold: true }
+    : { ...major, box: { ...major.box, fill } };
 
 /** Draws a row of marks, and returns it in words. */
 export function drawMarks(canvas: Canvas, row: MarkRow): string {
@@ -81,7 +87,7 @@ function drawBox(canvas: Canvas, { x, width, lines, marks }: MarkBox): void {
     drawBlank(canvas, box, label, 'shade');
     return;
   }
-  const look = looks[kind];
+  const look = kind === 'role' && canvas.paints ? roleLook(canvas.paints.ofRole(marks[0])) : looks[kind];
   shapes.push({ type: 'box', ...box, ...look.box, strokeWidth: 0.8 });
   for (const [i, text] of lines.entries())
     shapes.push({

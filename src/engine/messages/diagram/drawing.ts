@@ -1,6 +1,7 @@
 import type { StepIndex } from '../../kernel/ids';
 import type { Arrival, Send, SentMessage } from '../exchange-types';
 import type { Rectangle, Shape } from './shapes';
+import type { StagePaints } from './stage-paints';
 
 /** The rows of a diagram that reach into a window. All places count from the top of the diagram, below the names. */
 export interface Drawing {
@@ -40,8 +41,8 @@ export type Sign = (typeof signs)[number];
 export interface DrawOptions {
   readonly top: number;
   readonly bottom: number;
-  /** The families of the protocol, in the order of their colours. */
-  readonly families: readonly string[];
+  /** Without them, messages and roles have no colour. */
+  readonly paints?: StagePaints | undefined;
   /** The steps whose dots, heads and marks are highlighted. */
   readonly lit?: ReadonlySet<number>;
   /** The number of each blank, by its `blankKey`. The diagram needs `hasRoomToWrite`. */

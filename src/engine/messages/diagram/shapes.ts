@@ -1,5 +1,6 @@
-/** Each family of messages, and so each phase of a protocol, has one of these colours. */
-export const familyPaints = ['family0', 'family1', 'family2', 'family3', 'family4'] as const;
+/** The colours of epochs, terms and ballots, in the order of the stage. */
+export const eraPaints = ['era1', 'era2', 'era3', 'era4', 'era5'] as const;
+export type EraPaint = (typeof eraPaints)[number] | 'vote';
 
 /**
  * A colour by its purpose. Whoever draws the shapes chooses the values.
@@ -13,7 +14,8 @@ export type Paint =
   | 'shade'
   | 'bad'
   | 'highlight'
-  | (typeof familyPaints)[number];
+  | EraPaint
+  | `${EraPaint}Soft`;
 
 /** In pixels, for text of `fontSize`. A larger drawing scales all of them. */
 export const sizes = { fontSize: 13, smallFontSize: 12, rowHeight: 26, namesHeight: 24, leastLanePitch: 34 } as const;

@@ -18,9 +18,9 @@ const leastRoom = 3 * sizes.rowHeight;
 
 /** An SVG element for each page, with the names and a key to its signs. Lanes that do not fit the width shrink it. */
 export function figurePages(figure: Figure, options: PageOptions): readonly string[] | 'tooLong' | 'noMessages' {
-  const { diagram, families } = figure;
+  const { diagram } = figure;
   if (diagram.rowCount > mostRows) return 'tooLong';
-  const { rows } = draw(diagram, { top: 0, bottom: diagram.height, families });
+  const { rows } = draw(diagram, { top: 0, bottom: diagram.height });
   if (!rows.some(isEvent)) return 'noMessages';
   const frame = sizes.namesHeight + keyOf(figure, rows).height;
   const height = Math.max(leastRoom, options.height / scaleOf(figure) - frame);
@@ -35,9 +35,9 @@ const keyOf = ({ diagram, t }: Figure, rows: readonly DrawnRow[]): Strip =>
   drawKey(new Set(rows.flatMap(({ signs }) => signs)), diagram.width, t);
 
 function writePage(figure: Figure, { top, bottom }: Span): string {
-  const { diagram, families, t } = figure;
+  const { diagram, paints, t } = figure;
   const { width } = diagram;
-  const { behind, rows } = draw(diagram, { top, bottom, families });
+  const { behind, rows } = draw(diagram, { top, bottom, paints });
   const key = keyOf(figure, rows);
   const keyTop = sizes.namesHeight + bottom - top;
   // Bends reach beyond the page, and a clip path would need an id.

@@ -3,6 +3,7 @@ import type { Sentence } from '../../kernel/describe';
 import type { Diagram } from '../diagram/diagram';
 import type { DrawnRow } from '../diagram/drawing';
 import { evenColumns, type LaneMembers } from '../diagram/lanes';
+import type { StagePaints } from '../diagram/stage-paints';
 import { type Heading, stillDiagramInParts } from '../diagram/still-diagram';
 import type { Exchange } from '../exchange-types';
 
@@ -15,7 +16,7 @@ export interface Steps {
 export interface FigureOptions extends Steps {
   readonly lanes: readonly LaneMembers[];
   readonly showsAll: boolean;
-  readonly families: readonly string[];
+  readonly paints: StagePaints;
   readonly t: Translate;
   /** The diagram is wider if its lanes do not fit. */
   readonly width: number;

@@ -42,12 +42,12 @@ type Look = Omit<DrawOptions, 'top' | 'bottom'>;
 export const pictureWidth = (lanes: readonly LaneMembers[]): number => 64 * Math.max(10, lanes.length);
 
 export function* pictureInParts(figure: Figure, options: PictureOptions): Generator<void, Picture> {
-  const { diagram, families, t, isExam } = figure;
+  const { diagram, paints, t, isExam } = figure;
   const { blanks = [], isSolution = false } = options;
   const keys = yield* blankKeysOf(figure);
   const chosen = blanks === 'all' ? keys : new Set(blanks);
   const numbers = new Map([...keys].filter((key) => chosen.has(key)).map((key, i) => [key, i + 1]));
-  const look = { families, isSolution, blanks: numbers };
+  const look = { paints, isSolution, blanks: numbers };
   const labels: Label[] = [];
   const used = new Set<Sign>();
   let isEmpty = true;
@@ -70,7 +70,7 @@ export function* pictureInParts(figure: Figure, options: PictureOptions): Genera
 function* blankKeysOf(figure: Figure): Generator<void, ReadonlySet<string>> {
   const texts = new Map<string, string>();
   const given = new Set<string>();
-  for (const { rows } of drawInParts(figure, { families: figure.families })) {
+  for (const { rows } of drawInParts(figure, {})) {
     for (const { blankKey, text } of labelsIn(rows)) texts.set(blankKey, text);
     for (const { kind, blankKey, text } of rows.flatMap(({ targets }) => targets))
       if (kind === 'mark' && blankKey === null) given.add(text);

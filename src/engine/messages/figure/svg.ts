@@ -13,11 +13,18 @@ export const paperColours: Readonly<Record<Paint, string>> = {
   shade: '#e6e6e6',
   bad: '#b0260c',
   highlight: '#ffe9a8',
-  family0: '#6e4e08',
-  family1: '#006651',
-  family2: '#1f4e9e',
-  family3: '#77275c',
-  family4: '#6535b8',
+  vote: '#6e4e08',
+  voteSoft: '#faecc4',
+  era1: '#1f4e9e',
+  era1Soft: '#cedefa',
+  era2: '#006651',
+  era2Soft: '#c8e7d9',
+  era3: '#77275c',
+  era3Soft: '#e3c7da',
+  era4: '#6535b8',
+  era4Soft: '#d5c6f9',
+  era5: '#2c3813',
+  era5Soft: '#cfdbaf',
 };
 
 type Attributes = Readonly<Record<string, string | number | undefined>>;

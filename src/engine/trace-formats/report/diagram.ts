@@ -1,4 +1,5 @@
 import { chooseLanes, usualChoice } from '../../messages/choose-lanes';
+import { stagePaints } from '../../messages/diagram/stage-paints';
 import { exchangeInParts } from '../../messages/exchange-in-parts';
 import { figureInParts, mostRows } from '../../messages/figure/figure';
 import { figurePages } from '../../messages/figure/figure-pages';
@@ -24,7 +25,7 @@ export function* diagramOf(run: ReportedRun, options: WriteOptions, firstHeight:
     figureInParts(exchange, {
       lanes: chooseLanes(exchange, to, laneChoice),
       showsAll: laneChoice.showsAll,
-      families: entry.portrait.families,
+      paints: stagePaints(trace, entry.story),
       t: words,
       width: Math.round(paper.width / scale),
       from,

@@ -1,5 +1,6 @@
 import type { Translate } from '../../../engine/i18n/translator';
 import { chooseLanes } from '../../../engine/messages/choose-lanes';
+import { stagePaints } from '../../../engine/messages/diagram/stage-paints';
 import { exchangeInParts } from '../../../engine/messages/exchange-in-parts';
 import { figureInParts } from '../../../engine/messages/figure/figure';
 import {
@@ -41,7 +42,7 @@ export async function messagePicture(
     ...range,
     lanes,
     showsAll: choice.showsAll,
-    families: portrait.families,
+    paints: stagePaints(trace, state.entry.story),
     t,
     width: pictureWidth(lanes),
     chapters: chapterRanges(toldRun(state), trace),

@@ -5,6 +5,8 @@ import { draw } from '../../../engine/messages/diagram/draw';
 import type { Drawing, Target } from '../../../engine/messages/diagram/drawing';
 import { drawNames } from '../../../engine/messages/diagram/lanes';
 import { sizes } from '../../../engine/messages/diagram/shapes';
+import { stagePaints } from '../../../engine/messages/diagram/stage-paints';
+import type { AnyTrace } from '../../../engine/runs/any-trace';
 import { usePlayer } from '../../../state/player/use-player';
 import { keepFocus } from '../fill-button';
 import type { Sight } from './follow';
@@ -15,6 +17,7 @@ import { useInSight, useScrollTop } from './use-scrolling';
 import type { TopEdge } from './use-top-edge';
 
 interface DiagramWindowProps extends ComponentProps<'section'> {
+  readonly trace: AnyTrace;
   readonly diagram: Diagram;
   readonly sight: Sight;
   readonly edge: TopEdge;
@@ -34,15 +37,15 @@ const longestScroll = 4_000_000;
 
 /** The names, and the rows that are in sight. They stay in place while the browser scrolls an empty element behind them. */
 export function DiagramWindow(props: DiagramWindowProps): JSX.Element {
-  const { diagram, sight, edge, step, lit, currentX, zoom, children, pick, ...rest } = props;
-  const families = usePlayer(({ entry }) => entry.portrait.families);
+  const { trace, diagram, sight, edge, step, lit, currentX, zoom, children, pick, ...rest } = props;
+  const story = usePlayer(({ entry }) => entry.story);
   const isPlaying = usePlayer((state) => state.isPlaying);
   const { width, lanes } = diagram;
   const [first, top, bottom] = [sight.rows.top, edge.top - longestGlide, edge.top + sight.height];
   const names = useMemo(() => <Shapes shapes={drawNames({ width, lanes })} />, [width, lanes]);
   const drawing = useMemo(
-    () => draw(diagram, { top: Math.max(first, top), bottom, families, lit }),
-    [diagram, first, top, bottom, families, lit],
+    () => draw(diagram, { top: Math.max(first, top), bottom, paints: stagePaints(trace, story), lit }),
+    [diagram, first, top, bottom, trace, story, lit],
   );
   const rows = useMemo(() => <Rows drawing={drawing} />, [drawing]);
   const picture = useRef<HTMLDivElement>(null);

@@ -66,6 +66,7 @@ export function LiveDiagram({ exchange, layout, options, width, height, zoom }: 
   return (
     <>
       <DiagramWindow
+        trace={exchange.trace}
         {...{ diagram, sight, edge, step, zoom }}
         lit={causes ?? lit}
         currentX={diagram.width > width ? actor?.x : undefined}

@@ -25,7 +25,9 @@ export function MessagesView(props: ViewProps): JSX.Element {
   const frame = useRef<HTMLDivElement>(null);
   const room = useRoom(frame);
   const usualZoom = useStoryMeasures().kind !== 'phone' && props.stretch ? zoomOfStop : 1;
-  const textSize = sizes.fontSize * Math.max(usualZoom, useLeastText(props.box) / sizes.smallFontSize);
+  // A whole run has more rows than any screen, so more room shows more of them.
+  const leastText = useLeastText(props.box, { grows: props.stretch !== undefined });
+  const textSize = sizes.fontSize * Math.max(usualZoom, leastText / sizes.smallFontSize);
   return (
     <div
       ref={frame}

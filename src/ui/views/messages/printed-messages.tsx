@@ -7,6 +7,7 @@ import { draw } from '../../../engine/messages/diagram/draw';
 import { drawNames, evenColumns } from '../../../engine/messages/diagram/lanes';
 import { diagramAt, layOut } from '../../../engine/messages/diagram/live-layout';
 import { sizes } from '../../../engine/messages/diagram/shapes';
+import { stagePaints } from '../../../engine/messages/diagram/stage-paints';
 import { exchangeOf } from '../../../engine/messages/exchange';
 import { stepAt } from '../../../engine/runs/timeline';
 import type { PrintedView, PrintedViewProps, PrintRequest } from '../../layout/printed-view';
@@ -36,7 +37,11 @@ function PrintedMessages({ trace, entry, annotator, now, ...box }: PrintedMessag
   const { width } = diagram;
   const room = (box.height * width) / box.width - sizes.namesHeight;
   const highest = Math.max(0, diagram.height - room);
-  const { behind, rows } = draw(diagram, { top: highest, bottom: diagram.height, families: entry.portrait.families });
+  const { behind, rows } = draw(diagram, {
+    top: highest,
+    bottom: diagram.height,
+    paints: stagePaints(trace, entry.story),
+  });
   const whole = rows.filter(({ top }) => top >= highest);
   const top = whole[0]?.top ?? highest;
   return (

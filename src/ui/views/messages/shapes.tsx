@@ -11,11 +11,18 @@ const themeColours: Colours = {
   shade: 'var(--hair)',
   bad: 'var(--bad)',
   highlight: 'color-mix(in srgb, var(--focus) 24%, transparent)',
-  family0: 'var(--vote-ink)',
-  family1: 'var(--e2)',
-  family2: 'var(--e1)',
-  family3: 'var(--e3)',
-  family4: 'var(--e4)',
+  vote: 'var(--vote-ink)',
+  voteSoft: 'var(--vote-soft)',
+  era1: 'var(--e1)',
+  era1Soft: 'var(--e1-soft)',
+  era2: 'var(--e2)',
+  era2Soft: 'var(--e2-soft)',
+  era3: 'var(--e3)',
+  era3Soft: 'var(--e3-soft)',
+  era4: 'var(--e4)',
+  era4Soft: 'var(--e4-soft)',
+  era5: 'var(--e5)',
+  era5Soft: 'var(--e5-soft)',
 };
 
 /** Shapes of a diagram in the colours of the theme, for an `<svg>`. If that is not on paper, set `--diagram-ground`. */

@@ -25,6 +25,7 @@ export function StretchDiagram(props: DiagramProps & { readonly stretch: Stretch
   const edge = useTopEdge(sight, step, usePlayer(isMoving), rows);
   return (
     <DiagramWindow
+      trace={exchange.trace}
       {...{ diagram, sight, edge, step, lit, zoom }}
       aria-label={t('story.view.messages')}
       data-testid="message-rows"

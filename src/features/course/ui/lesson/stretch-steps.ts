@@ -7,6 +7,7 @@ import { spanOfSteps } from '../../../../engine/messages/diagram/diagram';
 import { draw } from '../../../../engine/messages/diagram/draw';
 import type { DrawnRow } from '../../../../engine/messages/diagram/drawing';
 import { type Columns, evenColumns } from '../../../../engine/messages/diagram/lanes';
+import { stagePaints } from '../../../../engine/messages/diagram/stage-paints';
 import { stillDiagramInParts } from '../../../../engine/messages/diagram/still-diagram';
 import { exchangeInParts } from '../../../../engine/messages/exchange-in-parts';
 import { isEvent } from '../../../../engine/messages/figure/figure';
@@ -38,7 +39,7 @@ export function* stretchSteps(
   t: Translate,
 ): Generator<void, StretchSteps> {
   const { entry, trace } = own.stretch;
-  const { families } = entry.portrait;
+  const paints = stagePaints(trace, entry.story);
   const { to } = range;
   yield* tellInParts(trace, entry.story);
   const paragraphs = paragraphsOf(own, range, t);
@@ -47,10 +48,10 @@ export function* stretchSteps(
   // Laid out alone, a range would not know which messages are already in flight.
   const diagram = yield* stillDiagramInParts(exchange, { ...columns, showsAll: false, t }, { from: 0, to });
   const span = spanOfSteps(diagram, firstStepOf(exchange, range.from, to), to);
-  const rows = span === null ? [] : draw(diagram, { ...span, families }).rows;
+  const rows = span === null ? [] : draw(diagram, { ...span, paints }).rows;
   if (rows.length > mostRowsOfStop) return { paragraphs, columns, rows: 'tooLong' };
   const withLanes = (row: DrawnRow): DrawnRow => {
-    const { behind } = draw(diagram, { top: row.top, bottom: row.top + row.height, families });
+    const { behind } = draw(diagram, { top: row.top, bottom: row.top + row.height, paints });
     return { ...row, shapes: [...behind, ...row.shapes] };
   };
   return { paragraphs, columns, rows: rows.some(isEvent) ? rows.map(withLanes) : [] };

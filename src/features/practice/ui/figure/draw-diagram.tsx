@@ -4,6 +4,7 @@ import { nameIn } from '../../../../engine/kernel/world';
 import { draw } from '../../../../engine/messages/diagram/draw';
 import { drawNames, evenColumns, type LaneMembers } from '../../../../engine/messages/diagram/lanes';
 import { sizes } from '../../../../engine/messages/diagram/shapes';
+import { stagePaints } from '../../../../engine/messages/diagram/stage-paints';
 import { stillDiagramInParts } from '../../../../engine/messages/diagram/still-diagram';
 import { excerptOf, participantsOf } from '../../../../engine/messages/excerpt';
 import { exchangeOf } from '../../../../engine/messages/exchange';
@@ -19,7 +20,7 @@ export async function drawDiagram(figure: RunFigure, t: Translate): Promise<Draw
   const columns = evenColumns(lanesOf(figure, participantsOf(excerpt, figure)), figureWidth);
   const options = { ...columns, showsAll: hasHeartbeats, t };
   const diagram = finish(stillDiagramInParts(excerpt, options, { from, to: excerpt.length - 1 }));
-  const { behind, rows } = draw(diagram, { top: 0, bottom: diagram.height, families: entry.portrait.families });
+  const { behind, rows } = draw(diagram, { top: 0, bottom: diagram.height, paints: stagePaints(trace, entry.story) });
   const height = sizes.namesHeight + diagram.height;
   return {
     height: Math.ceil((height * figureWidth) / diagram.width),
