@@ -26,7 +26,7 @@ export interface Terminal {
     state: TerminalState,
   ): { readonly line: string; readonly aside: Aside | null };
   /** Says why no client can join this cluster, and offers another one. */
-  readonly Offer: ComponentType<{ readonly reason: Sentence }>;
+  readonly Offer: ComponentType<{ readonly reason: Sentence; readonly onStarted?: () => void }>;
 }
 
 /** What a console knows besides the run. */

@@ -21,3 +21,13 @@ export function canvasIn(width: number, height?: number): FittedCanvas {
   // A large room keeps the wide layout, which says more.
   return width < leastWide && narrow.textSize > wide.textSize ? narrow : wide;
 }
+
+/** The smallest text of a narrow sheet has 12 px if its usual text has this size. */
+const leastNarrowText = 13.4;
+
+/** A phone would rather scroll a sheet than shrink its text. */
+export function scrollingCanvasIn(width: number, height: number): FittedCanvas {
+  const fitted = canvasIn(width, height);
+  if (fitted.textSize >= leastNarrowText) return fitted;
+  return canvasIn(Math.min(width, 1.1 * canvases.narrow.width));
+}

@@ -8,6 +8,8 @@ import type { World } from '../../../engine/kernel/world';
 /** What a protocol shows in the view Inside. */
 export interface Inside<P extends ProtocolTypes = ProtocolTypes> {
   readonly sheets: readonly Sheet<P>[];
+  /** Those that need a client. The list names them even if only the protocol with clients can draw them. */
+  readonly clientSheets?: readonly ListedSheet[];
   /** The id of the sheet that shows what a claim is about. With null, Auto keeps its sheet. */
   sheetFor(claim: Claim, world: World<P>): string | null;
 }
@@ -21,6 +23,8 @@ export interface Sheet<P extends ProtocolTypes = ProtocolTypes> {
   /** It shows `now`, so it is also drawn between two steps. */
   readonly showsTime?: boolean;
 }
+
+export type ListedSheet = Pick<Sheet, 'id' | 'labelId'>;
 
 /** A run at the playhead. */
 export interface SheetMoment<P extends ProtocolTypes = ProtocolTypes> {

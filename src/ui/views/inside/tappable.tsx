@@ -7,8 +7,12 @@ export interface Detail {
   readonly sentence: string;
 }
 
+export interface ChosenDetail extends Detail {
+  readonly part: Element;
+}
+
 /** Shows a detail. Null on paper. */
-export const DetailContext = createContext<((detail: Detail) => void) | null>(null);
+export const DetailContext = createContext<((detail: ChosenDetail) => void) | null>(null);
 
 /** An invisible button over a part of a sheet. Draw it after that part. */
 export function Tappable({ name, sentence, x, y, width, height }: Rect & Detail): JSX.Element | null {
@@ -17,7 +21,7 @@ export function Tappable({ name, sentence, x, y, width, height }: Rect & Detail)
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.key !== 'Enter') return;
     event.preventDefault();
-    show({ name, sentence });
+    show({ name, sentence, part: event.currentTarget });
   };
   return (
     // biome-ignore lint/a11y/useSemanticElements: SVG has no button
@@ -32,7 +36,7 @@ export function Tappable({ name, sentence, x, y, width, height }: Rect & Detail)
       role="button"
       tabIndex={0}
       aria-label={name}
-      onClick={() => show({ name, sentence })}
+      onClick={(event) => show({ name, sentence, part: event.currentTarget })}
       onKeyDown={onKeyDown}
     />
   );

@@ -1,6 +1,6 @@
 import { insideOf, type Sheet } from '../../../../ui/views/inside/sheet';
 import type { TextFiles, Texts } from '../../../package';
-import { sheets as ensembleSheets, texts as ensembleTexts } from '../../../zookeeper/panels/inside';
+import { clientSheets, sheets as ensembleSheets, texts as ensembleTexts } from '../../../zookeeper/panels/inside';
 import type { Service } from '../../model/state';
 import { onServers } from './on-servers';
 import { requestsSheet } from './requests/requests-sheet';
@@ -19,4 +19,4 @@ const own: readonly Sheet<Service>[] = [requestsSheet, startUpSheet, sessionsShe
 /** A sheet of the service takes the place of ZooKeeper's with the same id. */
 const sheets = new Map([...ensembleSheets.map(onServers), ...own].map((sheet) => [sheet.id, sheet]));
 
-export const inside = insideOf({ sheets: [...sheets.values()], sheetFor });
+export const inside = insideOf({ sheets: [...sheets.values()], clientSheets, sheetFor });

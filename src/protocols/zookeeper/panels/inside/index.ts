@@ -1,4 +1,4 @@
-import { insideOf, type Sheet } from '../../../../ui/views/inside/sheet';
+import { insideOf, type ListedSheet, type Sheet } from '../../../../ui/views/inside/sheet';
 import type { TextFiles, Texts } from '../../../package';
 import type { ZooKeeper } from '../../model/state';
 import { catchUpSheet } from './catch-up/catch-up-sheet';
@@ -16,4 +16,9 @@ export const sheets: readonly Sheet<ZooKeeper>[] = [
   startUpSheet,
 ];
 
-export const inside = insideOf({ sheets, sheetFor });
+export const clientSheets: readonly ListedSheet[] = [
+  { id: 'sessions', labelId: 'zookeeper.sheet.sessions' },
+  { id: 'watches', labelId: 'zookeeper.sheet.watches' },
+];
+
+export const inside = insideOf({ sheets, clientSheets, sheetFor });
