@@ -3,7 +3,7 @@ import type { Sentence } from './describe';
 import type { Instant, ProcessId } from './ids';
 import type { Effect, ProcessEvent, Protocol, ProtocolTypes, RuleId } from './protocol';
 import type { Claim, Past } from './story';
-import type { Setup } from './world';
+import type { Process, Setup } from './world';
 
 /** A protocol as pseudo-code. It decides nothing: each line only reads from a step whether it has run, and with which values. */
 export interface Algorithm<P extends ProtocolTypes = ProtocolTypes> {
@@ -25,8 +25,12 @@ export interface Algorithm<P extends ProtocolTypes = ProtocolTypes> {
   /** The program to show for the last step of a run, if no handler has that step. */
   programAt?(past: Past<P>): Program | null;
   /** What a process knows, by the names of the paper. */
-  variables(state: P['state'], setup: Setup<P>): Readonly<Record<string, Value>>;
+  variables(state: P['state'], setup: Setup<P>): Variables;
+  /** The four to six that its card shows. A process that is down has only those on its disk. */
+  cardVariables?(process: Process<P>, setup: Setup<P>): Variables;
 }
+
+export type Variables = Readonly<Record<string, Value>>;
 
 /** A text that a process runs line by line, such as a recipe. A user can have written it. */
 export interface Program {

@@ -15,6 +15,7 @@ import { canUndo } from '../../../state/player/branches/history';
 import type { PlayerState } from '../../../state/player/contract';
 import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
 import { PartitionDialog } from '../../../ui/actions/menu/partition-dialog';
+import { HidesVariables } from '../../../ui/actions/menu/use-variables';
 import { NoticeLine, useIsNoticed } from '../../../ui/caption/notice-line';
 import { Button } from '../../../ui/controls';
 import { useIsOver, useScene } from '../../../ui/layout/use-story';
@@ -124,7 +125,9 @@ function Goal({ entry, prompt, answer, solved, moves, isHomework }: StrivingProp
   return (
     <>
       <div className="study-stage" data-goal>
-        <ExerciseStage />
+        <HidesVariables value>
+          <ExerciseStage />
+        </HidesVariables>
       </div>
       <Headline claim={say(prompt.asks)} reason={say(prompt.hint)} />
       <div className="study-row">

@@ -5,13 +5,12 @@ import { effectsOf, namesOf, none } from '../../shared/algorithm';
 import type { ClaimKind } from '../explain/story/kinds';
 import type { LocalState, Vote } from '../model/messages';
 import type { AtomicCommit, CommitSnapshot } from '../model/state';
+import { cardVariables, transactionName } from './card-variables';
 import { coordinator } from './coordinator';
 import { participant } from './participant';
 import { type CommitHandler, catalogue, doing, ownChoice, say } from './reading';
 
 export const texts = (): TextFiles => import.meta.glob<Texts>('./words/*.json', { import: 'default' });
-
-const transactionName = (tx: number | null): Value => (tx === null ? none : `T${tx}`);
 
 /** Skeen's letters for the states. */
 const letters: Readonly<Record<LocalState, string>> = {
@@ -103,6 +102,7 @@ const linesOfClaims = {
 const family = algorithmOf<AtomicCommit>({
   catalogue,
   variables,
+  cardVariables,
   linesOfClaims,
   handlers: [...coordinator, ...participant, ...everyProcess],
 });

@@ -18,6 +18,7 @@ import { textOf } from '../model/ballots';
 import { hasPromises } from '../model/proposer';
 import { quorumsIn } from '../model/quorums';
 import type { Paxos, Proposal } from '../model/state';
+import { basicVariables } from './card-variables';
 import { answersOf, catalogue, hasReplied, madeSimple, onDisk, sendersOf, sendsOnceSaved } from './reading';
 
 // Fast Paxos shares the parts that are exported.
@@ -307,6 +308,7 @@ export const basic: Algorithm<Paxos> = {
     if (accepted === null || accepted === before.context.stable.accepted) return false;
     return (values.ballot ?? accepted.ballot) === accepted.ballot;
   },
+  cardVariables: basicVariables,
   variables: ({ places, context: { proposer, stable, learned } }, setup) => ({
     ...(places.proposer && {
       ballot: proposer.ballot,

@@ -27,6 +27,7 @@ import {
 import { isTwoPhase } from '../model/commit/participant';
 import type { CommitContext, CommitMessage, PaxosCommit, Votes } from '../model/commit/state';
 import { chosenFrom } from '../model/commit/votes';
+import { commitVariables } from './card-variables';
 import { answersOf, catalogue, onDisk, sendersOf, sendsOnceSaved } from './reading';
 
 // A leader that is an acceptor too handles its messages to itself within the step. So actions select most handlers, not events.
@@ -381,6 +382,7 @@ export const commit: Algorithm<PaxosCommit> = {
     const i = step.setup.config.participants.findIndex((id) => nameIn(step, id) === name);
     return i < 0 || step.before.context.stable.votes[i] !== step.after.context.stable.votes[i];
   },
+  cardVariables: commitVariables,
   variables({ places, context }, setup) {
     const { stable, ballot, promises, decision } = context;
     return {

@@ -20,6 +20,7 @@ import {
   proposedValue,
   sendAccept,
 } from './basic';
+import { fastVariables } from './card-variables';
 import { catalogue, madeSimple, onDisk } from './reading';
 
 type Step = Handling<FastPaxos>;
@@ -202,6 +203,7 @@ export const fast: Algorithm<FastPaxos> = {
     chosen: ['accept.note', 'collision.vote'],
     collision: ['accept.note', 'collision.vote'],
   },
+  cardVariables: fastVariables,
   variables: (state, setup) => ({
     ...basic.variables(state, setup),
     ...(state.places.acceptor && { any: state.context.open || none }),

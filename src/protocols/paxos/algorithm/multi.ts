@@ -19,6 +19,7 @@ import {
 import { awaitsDisk, byRule, contextAfter, contextBefore, factText, isOn, runOf } from '../../shared/line-values';
 import { type Slots, slotsFrom, voteIn, votesFrom } from '../model/multi/slots';
 import type { MultiContext, MultiPaxos } from '../model/multi/state';
+import { multiVariables } from './card-variables';
 import { answersOf, catalogue, hasReplied, madeSimple, onDisk, sendersOf, sendsOnceSaved } from './reading';
 
 type Step = Handling<MultiPaxos>;
@@ -348,6 +349,7 @@ export const multi: Algorithm<MultiPaxos> = {
     // A later message can mark the vote as chosen, which is no new vote.
     return is?.ballot !== was?.ballot && (values.ballot ?? is?.ballot) === is?.ballot;
   },
+  cardVariables: multiVariables,
   variables: ({ context: { stable, leader, lead } }, setup) => ({
     promised: stable.promised,
     leader: namesOf(setup, leader),

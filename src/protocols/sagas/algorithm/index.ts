@@ -13,6 +13,7 @@ import type { TextFiles, Texts } from '../../package';
 import { decidesIf, did, effectsOf, namesOf, none } from '../../shared/algorithm';
 import { sources } from '../model/rules';
 import type { Milestone, Pattern, Shop } from '../model/state';
+import { cardVariables } from './card-variables';
 
 export const texts = (): TextFiles => import.meta.glob<Texts>('./words/*.json', { import: 'default' });
 
@@ -172,6 +173,7 @@ const algorithmFor = (pattern: Pattern): Algorithm =>
   algorithmOf<Shop>({
     catalogue: 'sagas-algorithm',
     variables,
+    cardVariables,
     linesOfClaims,
     handlers: [...handlers[pattern], ...ofAll].map((handler) => ({ ...handler, source: sources[pattern] })),
   });

@@ -7,6 +7,7 @@ import { request } from '../../zookeeper/algorithm/broadcast';
 import type { ServerHandler } from '../../zookeeper/algorithm/reading';
 import type { ZooKeeper } from '../../zookeeper/model/state';
 import type { Service } from '../model/state';
+import { cardVariables } from './card-variables';
 import { recipeAt } from './recipe';
 
 export { texts } from '../../zookeeper/algorithm';
@@ -63,6 +64,7 @@ export const algorithms = {
     leavesOut: 'outside',
     programAt: (past) => recipeAt(past as unknown as Past<Service>),
     variables: (state, setup) => (isServer(state) ? zab.variables(state, setup) : {}),
+    cardVariables,
     handlers: [...zab.handlers.filter((handler) => handler !== request), appointed, call].map(onServers),
   }),
 };

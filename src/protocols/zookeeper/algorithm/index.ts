@@ -2,6 +2,7 @@ import { type Algorithm, algorithmOf } from '../../../engine/kernel/algorithm';
 import type { TextFiles, Texts } from '../../package';
 import type { ZooKeeper } from '../model/state';
 import { broadcast } from './broadcast';
+import { cardVariables } from './card-variables';
 import { discovery } from './discovery';
 import { election } from './election';
 import { loss } from './loss';
@@ -13,6 +14,7 @@ export const texts = (): TextFiles => import.meta.glob<Texts>('./words/*.json', 
 export const zab: Algorithm<ZooKeeper> = {
   catalogue: 'zookeeper-algorithm',
   variables,
+  cardVariables,
   handlers: [...election, ...discovery, ...synchronization, ...broadcast, ...loss],
 };
 

@@ -1,8 +1,9 @@
 import { type JSX, useState } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
+import type { Variables } from '../../../engine/kernel/algorithm';
 import { isByHand } from '../../../engine/kernel/by-hand';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
-import { nameIn, type Process } from '../../../engine/kernel/world';
+import { isRunning, nameIn, type Process } from '../../../engine/kernel/world';
 import type { AnyWorld } from '../../../engine/runs/any-trace';
 import { ownName } from '../../../engine/story/own-name';
 import { useOpenDialog } from '../../../state/page/use-page';
@@ -13,17 +14,19 @@ import { BenchSections } from './bench-sections';
 import type { AnyAct } from './menu-items';
 import { MenuRows } from './menu-rows';
 import { clockItems, firingItems, lifeItems, peerItems, plainDiskItems } from './process-items';
+import { VariableList } from './variable-list';
 
 export interface ProcessMenuProps {
   readonly process: Process<ProtocolTypes>;
   readonly world: AnyWorld;
+  readonly variables: Variables | null;
   readonly anchor: Element;
   perform(deed: AnyAct | string, name?: string): void;
   close(): void;
 }
 
-/** The menu behind "More": five verbs, after those of the protocol. The Workbench adds everything that needs a number or a text. */
-export function ProcessMenu({ process, world, anchor, perform, close }: ProcessMenuProps): JSX.Element {
+/** The menu behind "More": the variables, and five verbs after those of the protocol. The Workbench adds everything that needs a number or a text. */
+export function ProcessMenu({ process, world, variables, anchor, perform, close }: ProcessMenuProps): JSX.Element {
   const t = useWords();
   const player = usePlayerStore();
   const { story, portrait } = usePlayer(({ entry }) => entry);
@@ -58,6 +61,7 @@ export function ProcessMenu({ process, world, anchor, perform, close }: ProcessM
     <Menu {...menu}>
       <section>
         <h2>{name}</h2>
+        {variables && <VariableList variables={variables} isOnDisk={!isRunning(process)} />}
         {story.moreVerbs?.(process, world).map(({ says, did, command }) => (
           <button key={command} type="button" onClick={() => perform(command, t(did))} data-menu-item={says.id}>
             {t(says)}

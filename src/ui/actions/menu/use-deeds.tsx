@@ -57,16 +57,23 @@ export function useDeeds(leave?: () => void): Deeds {
 
 const barHeight = 38;
 
-/** A projector, a phone and a laptop with the band have no room below the cards. There, the bar covers the messages. */
-export const isBarAbove = ({ hasVerbsBelow }: Measures): boolean => !hasVerbsBelow;
+/** A projector, a phone and a laptop with the band have no room below the cards. There, the bar covers the messages, if they show. */
+export const isBarAbove = ({ hasVerbsBelow, kind, card, sky }: Measures): boolean =>
+  !hasVerbsBelow && (kind !== 'phone' || card.top - sky.top >= barHeight);
 
 /** The picture of a protocol can begin higher than a row of cards. */
 export function barTop(measures: Measures, row?: Row): number {
   const { top, memory, disk } = measures.card;
   if (!isBarAbove(measures)) return (row?.bottom ?? top + memory + disk) + 14;
+  if (measures.kind === 'phone') return (row?.top ?? top) - 10 - barHeight;
   return Math.min(top - 26, (row?.top ?? top) - 10) - barHeight;
 }
 
 /** The bar grows to both sides of this place, but stays on the page. */
 export const barAt = (x: number, y: number, { margin, width }: Measures): CSSProperties =>
-  ({ '--x': x, '--y': y, '--share': `${((x - margin) / (width - 2 * margin)) * 100}%` }) as CSSProperties;
+  ({
+    '--x': x,
+    '--y': y,
+    '--room': width - 2 * margin,
+    '--share': `${((x - margin) / (width - 2 * margin)) * 100}%`,
+  }) as CSSProperties;

@@ -1,20 +1,27 @@
 import { type JSX, useEffect, useState } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
-import { nameIn, type Process } from '../../../engine/kernel/world';
+import { isRunning, nameIn, type Process } from '../../../engine/kernel/world';
 import type { AnyWorld } from '../../../engine/runs/any-trace';
 import { presenting } from '../../../state/page/talk/presenting';
 import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
 import { returnsFocus } from '../../controls/return-focus';
 import { late } from '../../late/late';
 import type { Measures } from '../../layout/measures';
+import { useLayout } from '../../layout/use-layout';
 import { type Box, middleOf, type Row } from '../../stage/row';
 import { verbsFor } from './acts';
 import { barAt, barTop, isBarAbove, useDeeds } from './use-deeds';
 import { useStillTime } from './use-still-time';
+import { useVariables } from './use-variables';
 import './menu.css';
 
 const ProcessMenu = late(async () => (await import('./process-menu')).ProcessMenu);
+/** The verbs work without it, so a failed download shows no error. */
+const VariableList = late(
+  async () => (await import('./variable-list')).VariableList,
+  () => null,
+);
 const VerbQuestions = late(async () => (await import('./verb-questions')).VerbQuestions);
 
 interface VerbBarProps {
@@ -44,6 +51,9 @@ export function VerbBar({ process, world, box, row, measures, hasActed, setActed
   const [anchor, setAnchor] = useState<Element | null>(null);
   const [formAnchor, setFormAnchor] = useState<Element | null>(null);
   const verbs = verbsFor(process, world, entry);
+  const variables = useVariables(process, world);
+  // Only Play has room for them outside the menu.
+  const hasRoom = useLayout().boxes.shortcuts.height > 0 && measures.kind !== 'projector';
   const asking = verbs.find(({ form }) => form);
   const name = nameIn(world, process.id);
   const undo = hasActed ? offer : null;
@@ -81,6 +91,9 @@ export function VerbBar({ process, world, box, row, measures, hasActed, setActed
     >
       {undo ?? (
         <>
+          {variables && hasRoom && (anchor ?? formAnchor) === null && (
+            <VariableList variables={variables} isOnDisk={!isRunning(process)} />
+          )}
           {verbs.map(({ id, deed, says, did, form }) => (
             <button
               key={id}
@@ -117,7 +130,9 @@ export function VerbBar({ process, world, box, row, measures, hasActed, setActed
           close={() => setFormAnchor(null)}
         />
       )}
-      {anchor !== null && <ProcessMenu {...{ process, world, anchor }} perform={act} close={() => setAnchor(null)} />}
+      {anchor !== null && (
+        <ProcessMenu {...{ process, world, variables, anchor }} perform={act} close={() => setAnchor(null)} />
+      )}
     </div>
   );
 }

@@ -1,0 +1,34 @@
+import type { Variables } from '../../../engine/kernel/algorithm';
+import { last } from '../../../engine/kernel/vector';
+import { isRunning, type Process, type Setup } from '../../../engine/kernel/world';
+import { none } from '../../shared/algorithm';
+import { tallyText } from '../../shared/line-values';
+import type { Shop } from '../model/state';
+
+/** The newest rows of a service's database, so all of them survive a crash. */
+export function cardVariables(service: Process<Shop>, setup: Setup<Shop>): Variables {
+  const {
+    orders,
+    calls,
+    free,
+    frozen,
+    lastRecord: record,
+  } = isRunning(service) ? service.state.context.database : service.disk.stable;
+  const { pattern } = setup.config;
+  if (service.kind === 'order') {
+    const order = last(orders);
+    return {
+      order: order ? `#${order.id}` : none,
+      items: order?.items ?? none,
+      status: order?.status ?? none,
+      [pattern === 'outbox' ? 'outbox' : 'calls']: tallyText(calls.map(({ call }) => call.type)),
+    };
+  }
+  return {
+    available: free,
+    ...(pattern === 'tcc' && { frozen }),
+    order: record ? `#${record.order}` : none,
+    amount: record?.amount ?? none,
+    record: record?.state ?? none,
+  };
+}
