@@ -3,8 +3,9 @@ import type { PageStore } from '../state/page/contract';
 import { hasRun } from '../state/page/routes';
 import { usePresenting } from '../state/page/talk/presenting';
 import { useDialogId, usePage } from '../state/page/use-page';
+import { IsKeyInHeader } from '../ui/caption/header-key';
 import { OpenFilesContext } from '../ui/files/use-open-files';
-import { RunLibraryContext } from '../ui/header/run-library';
+import { RunLibraryContext } from '../ui/hooks/run-library';
 import {
   AddToLecture,
   Answer,
@@ -42,11 +43,13 @@ function Shown(): JSX.Element {
   const isPresenting = usePresenting((now) => now.isOn);
   const isWorkbench = usePage((state) => state.isWorkbench);
   const route = usePage(({ where }) => where.route);
+  // Each of two runs has a key of its own.
+  const isPair = usePage(({ where }) => where.pair !== null);
   useEffect(repeatClick, []);
   const page = isPresenting ? <Presenter answer={Answer} /> : isWorkbench ? <Workbench /> : <Story />;
   return (
     <>
-      {hasRun(route) && page}
+      {hasRun(route) && <IsKeyInHeader value={!isPresenting && (isWorkbench || !isPair)}>{page}</IsKeyInHeader>}
       <Screen route={route} />
       <PageBars />
       <OpenDialog />

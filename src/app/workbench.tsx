@@ -9,6 +9,7 @@ import { useShownView } from '../ui/band/shown-view';
 import { useFullParts } from '../ui/band/use-run-parts';
 import { NoticeLine, useIsNoticed } from '../ui/caption/notice-line';
 import { RunHeader } from '../ui/header/run-header';
+import { VariantLine } from '../ui/header/variant-line';
 import { pageBox } from '../ui/layout/layout-of';
 import { useMeasures } from '../ui/layout/measures';
 import { stageParts } from '../ui/layout/parts';
@@ -74,6 +75,7 @@ export function Workbench(): JSX.Element {
       <main className="bench-stage">
         <div className="story has-band" data-kind="compact">
           <RunFrame layout={stage} talk={{ answer: Answer }}>
+            <VariantLine />
             <InvariantsLine />
           </RunFrame>
         </div>

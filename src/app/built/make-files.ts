@@ -1,4 +1,5 @@
 // `scripts/vite-built.mjs` runs this in Node. It reads what is shipped as the command does.
+import { tabFiles } from './tab-files';
 import '../../cli/provide-texts';
 import { parentPort } from 'node:worker_threads';
 import { loadSearchLibrary } from '../../cli/search-library';
@@ -29,7 +30,7 @@ void loadSearchLibrary('en').then(async (read) => {
   const library = { ...read, scenarios: asOnPage(read.scenarios) };
   const course = courseFiles(library, homes);
   const figures = await figureFiles([...library.questions, ...course.cards], library);
-  const files: BuiltFiles = { ...course, ...figures, ...searchFiles(library) };
+  const files: BuiltFiles = { ...course, ...figures, ...searchFiles(library), ...tabFiles(library) };
   parentPort?.postMessage(
     Object.fromEntries(Object.entries(files).map(([name, data]) => [name, JSON.stringify(data)])),
   );

@@ -84,7 +84,7 @@ export const areAkin = (one: ProtocolEntry, other: ProtocolEntry | undefined): b
 
 const scripts = new WeakMap<ScenarioSource, ReadScript<ProtocolTypes>>();
 
-function scriptOf(source: ScenarioSource, entries: readonly ProtocolEntry[]): Script<ProtocolTypes> | null {
+export function scriptOf(source: ScenarioSource, entries: readonly ProtocolEntry[]): Script<ProtocolTypes> | null {
   const known = scripts.get(source) ?? readParts({ file: source.id, parts: source.parts }, entries);
   scripts.set(source, known);
   return known.ok ? known.script : null;

@@ -20,6 +20,7 @@ export const atomicCommit: ProtocolPackage = {
       place: 4,
       protocols: ['two-phase-commit'],
       healthyRun: 's-2pc-1',
+      bestRuns: ['s-2pc-2', 's-2pc-5', 'main-two-phase'],
       variants: ['presumed-abort', 'presumed-commit'],
     },
     {
@@ -27,6 +28,7 @@ export const atomicCommit: ProtocolPackage = {
       place: 5,
       protocols: ['three-phase-commit'],
       healthyRun: 's-3pc-2-phases',
+      bestRuns: ['main-skeen', 'main-book', 'cell-x5-skeen'],
       variants: ['skeen-healthy'],
     },
   ],

@@ -19,6 +19,7 @@ export const paxos: ProtocolPackage = {
       place: 3,
       protocols: ['paxos', 'multi-paxos', 'fast-paxos', 'paxos-commit'],
       healthyRun: 'paxos-one-value',
+      bestRuns: ['paxos-must-propose', 'paxos-duel', 'multi-paxos-leader-dies'],
       variants: ['multi-paxos-log', 'fast-paxos-any-value', 'paxos-commit-all-prepared'],
     },
   ],

@@ -17,7 +17,16 @@ export const raft: ProtocolPackage = {
   explain: () => import('./explain'),
   algorithms: () => import('./algorithm'),
   exams: () => import('./exam'),
-  tabs: [{ name: 'Raft', place: 2, protocols: ['raft'], healthyRun: 'raft-healthy', variants: [] }],
+  tabs: [
+    {
+      name: 'Raft',
+      place: 2,
+      protocols: ['raft'],
+      healthyRun: 'raft-healthy',
+      bestRuns: ['raft-election', 'raft-commit', 'raft-split-brain', 'raft-figure-8'],
+      variants: [],
+    },
+  ],
   firstScenario: 'raft-election',
   files: () => import('./files'),
 };

@@ -17,6 +17,7 @@ export const sagas: ProtocolPackage = {
       place: 6,
       protocols: ['saga', 'tcc', 'outbox'],
       healthyRun: 'saga-completes',
+      bestRuns: ['saga-compensates', 'tcc-cancels', 'outbox-dual-write'],
       variants: ['tcc-confirms', 'outbox-healthy'],
     },
   ],

@@ -16,7 +16,16 @@ export const zookeeper: ProtocolPackage = {
   inside: () => import('./panels/inside'),
   panels: () => import('./panels'),
   exams: () => import('./exam'),
-  tabs: [{ name: 'ZooKeeper', place: 1, protocols: ['zookeeper'], healthyRun: 'main-job', variants: [] }],
+  tabs: [
+    {
+      name: 'ZooKeeper',
+      place: 1,
+      protocols: ['zookeeper'],
+      healthyRun: 'main-job',
+      bestRuns: ['main-leader-dies', 'fle-3', 'rec-5', 'rec-3-lost'],
+      variants: [],
+    },
+  ],
   firstScenario: 'main-job',
   files: async () => ({ files }),
 };

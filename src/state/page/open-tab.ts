@@ -10,11 +10,11 @@ import { playRoute } from './route';
 /** The runs that were playing when the user chose another tab. */
 const interrupted = new WeakSet<ScenarioSource>();
 
-/** Goes on with the last run of this tab in this visit, or else plays its healthy run. The open tab stays as it is. */
+/** Goes on with the last run of this tab in this visit, or else plays its healthy run. The open tab only returns to Play. */
 export function openTab(page: PageStore, { protocols, healthyRun }: ProtocolTab, workshop: Workshop): void {
-  const { first, leftRuns } = page.getState();
+  const { first, leftRuns, where, navigate } = page.getState();
   const { entry, scenario, isPlaying, life } = first.getState();
-  if (protocols.includes(entry.protocol.id)) return;
+  if (protocols.includes(entry.protocol.id)) return where.route.screen === 'play' ? undefined : navigate(playRoute);
   if (isPlaying || life?.isPaused === false) interrupted.add(scenario);
   else interrupted.delete(scenario);
   const left = leftRuns.lastOf(protocols);

@@ -2,6 +2,7 @@ import { type CSSProperties, createContext, type JSX, type ReactNode, use, useEf
 import { useWords } from '../../engine/i18n/use-words';
 import type { Term } from '../../engine/kernel/story';
 import { useKeys } from '../keys/use-keys';
+import { IsKeyInHeader } from './header-key';
 import './help.css';
 
 /** What the user has opened. `left` is the distance of the word from the margin, in units. */
@@ -16,10 +17,11 @@ interface HelpState {
 
 export const HelpContext = createContext<HelpState>({ help: null, show: () => undefined });
 
-export function KeyButton(): JSX.Element {
+export function KeyButton(): JSX.Element | null {
   const t = useWords();
   const { help, show } = use(HelpContext);
   const isOpen = help?.type === 'key';
+  if (use(IsKeyInHeader)) return null;
   return (
     <button
       type="button"

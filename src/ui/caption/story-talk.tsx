@@ -16,6 +16,7 @@ import { sayingBeside } from '../stage/saying';
 import { useAsked } from './asking';
 import { Caption } from './caption';
 import { useClockNote } from './end-note';
+import { useKeyRequests } from './header-key';
 import { type Help, HelpBox, HelpContext } from './help';
 import { MarksKey } from './marks-key';
 import { Onward, useOnwardWidth } from './onward';
@@ -67,6 +68,7 @@ function SceneTalk({
   const headline = useHeadlineScene() ?? scene;
   const terms = useTerms(headline, tally);
   const [help, show] = useState<Help | null>(null);
+  useKeyRequests(() => show({ type: 'key' }));
   const runId = usePlayer(({ scenario }) => scenario.id);
   // biome-ignore lint/correctness/useExhaustiveDependencies: another run has other terms
   useEffect(() => () => show(null), [runId]);

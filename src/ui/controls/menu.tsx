@@ -25,7 +25,8 @@ export function Menu({ name, anchor, isAbove = false, coversRun = false, childre
   useLayoutEffect(() => {
     if (box.current === null) return;
     const leave = showMenu(box.current, onClose);
-    box.current.querySelector('button')?.focus();
+    // The entries may still be loading.
+    (box.current.querySelector<HTMLElement>(entries) ?? box.current).focus();
     return leave;
   }, []);
   useLayoutEffect(() => returnsFocus(box.current, anchor), [anchor]);
@@ -61,13 +62,15 @@ export function Menu({ name, anchor, isAbove = false, coversRun = false, childre
   return hasPopovers() ? menu : createPortal(menu, anchor.closest('.story') ?? document.body);
 }
 
+const entries = 'button, a';
+
 /** A menu acts on the run, so the run must stay in sight. */
 const keptClear = '.card, .verbs, .story-claim, .story-reason';
 
 function moveFocus(event: KeyboardEvent<HTMLElement>): void {
   if (event.key === ' ' || event.ctrlKey || event.metaKey || event.altKey) return;
   if (event.target instanceof HTMLInputElement || event.target instanceof HTMLSelectElement) return;
-  const buttons = [...event.currentTarget.querySelectorAll('button')];
+  const buttons = [...event.currentTarget.querySelectorAll<HTMLElement>(entries)];
   const present = buttons.findIndex((button) => button.matches(':focus'));
   const texts = buttons.map(({ textContent }) => textContent ?? '');
   const goal = goalOf(event.key, present, texts);

@@ -1,65 +1,110 @@
 import type { JSX, ReactNode } from 'react';
 import { useWords } from '../../engine/i18n/use-words';
-import { factsOf } from '../../state/page/routes';
-import { useOpenDialog, usePage } from '../../state/page/use-page';
+import type { Section } from '../../state/page/routes';
+import { useOpenDialog } from '../../state/page/use-page';
 import { NoticeLine, useIsNoticed } from '../caption/notice-line';
-import { useMeasures } from '../layout/measures';
+import { buttonClass } from '../controls';
 import { Logo } from './logo';
-import { Sections } from './sections';
-import { type HeaderTool, type MenuParts, ToolButtons, ToolMenu, usePreferenceTools } from './tools';
+import { MoreMenu } from './more-menu';
+import { passFocus } from './pass-focus';
+import { ProtocolTabs } from './protocol-tabs';
+import { allSections, SectionLink, Sections, useSection } from './sections';
+import { type HeaderTool, ToolButtons, usePreferenceTools } from './tools';
+import { type HeaderRoom, useHeaderRoom } from './use-header-room';
 import './header.css';
 
 interface HeaderProps {
-  /** What the section has in the second row, such as its tabs. Without it, there is only one row. */
+  /** The tabs of the section. They begin the page below the header, and scroll away with it. */
   readonly children?: ReactNode;
-  /** Buttons at the end of the last row. A phone has them in its menu. */
+  /** Buttons after the tabs of the section, or else in the header. More has those that do not fit. */
   readonly tools?: readonly HeaderTool[];
-  /** A link in the free part of the first row, such as the way back. A notice takes its place. */
+  /** More buttons for that menu. */
+  readonly menuButtons?: ReactNode;
+  /** The way back. It replaces the logo. */
   readonly link?: ReactNode;
-  /** It replaces the logo on a phone. */
-  readonly phoneTitle?: ReactNode;
-  readonly phoneMenu?: MenuParts;
+  /** The menus of a run. With them, the header lies in the room that the run's layout leaves free. Otherwise it sticks to the page. */
+  readonly run?: ReactNode;
+  /** The screen writes something else over the start of the row. */
+  readonly hidesStart?: boolean;
   /** The screen has a place of its own for notices. */
   readonly hidesNotices?: boolean;
-  /** It lies in the room that the layout of a run leaves free. Otherwise its first row sticks to a page that scrolls. */
-  readonly isAboveRun?: boolean;
 }
 
-/** The header of every screen: the five sections, the search, the language and the theme. */
+/** The one row above every screen: the protocols, the run or the way to it, the sections, the search and More. */
 export function Header(props: HeaderProps): JSX.Element {
-  const { children, tools = [], link, phoneTitle, phoneMenu, hidesNotices, isAboveRun } = props;
+  const { children, tools = [], menuButtons, link, run, hidesStart, hidesNotices } = props;
   const t = useWords();
-  const openDialog = useOpenDialog();
-  const section = usePage(({ where }) => factsOf(where.route).section);
-  const isPhone = useMeasures(false).kind === 'phone';
+  const section = useSection();
+  const room = useHeaderRoom(Boolean(link));
+  const { isPhone, isWide, hasTabs, hasBottomBar } = room;
   const isNoticed = useIsNoticed() && !hidesNotices;
-  const preferences = usePreferenceTools();
-  const buttons = isPhone ? null : <ToolButtons tools={tools} />;
+  const [language, theme] = usePreferenceTools();
+  const buttons = isWide && (run || !isPhone) ? tools.filter(({ isInMenu }) => !isInMenu) : [];
+  const linked = linkedSections(room, section, Boolean(link));
+  const leadsBack = section !== 'play' && !linked.includes('play');
   return (
-    <header className={isAboveRun ? 'header is-above-run' : 'header'}>
-      <div className="header-main">
-        {(isPhone && (phoneTitle || link)) || <Logo />}
-        <Sections present={section} />
-        <div className="header-free">{isNoticed ? <NoticeLine /> : !isPhone && link}</div>
-        {!children && buttons}
-        <button
-          type="button"
-          className="header-search"
-          aria-keyshortcuts="/"
-          data-testid="open-picker"
-          onClick={() => openDialog('picker')}
-        >
-          {t('story.find')}
-          <span aria-hidden="true" />
-        </button>
-        {isPhone ? <ToolMenu tools={[...tools, ...preferences]} {...phoneMenu} /> : <ToolButtons tools={preferences} />}
+    <header className={run ? 'header is-above-run' : 'header'}>
+      <div className="header-main" data-wide={isWide || undefined} ref={passFocus}>
+        <div className="header-start" inert={hidesStart}>
+          {link || (!(isPhone && (run || leadsBack)) && <Logo />)}
+          {hasTabs && <ProtocolTabs className="tabs protocol-tabs" />}
+          {run}
+          {leadsBack && (
+            <SectionLink section="play" className={buttonClass('plain', 'header-back')}>
+              {t('story.header.back')}
+            </SectionLink>
+          )}
+        </div>
+        {isNoticed && <NoticeLine />}
+        <Sections shown={linked} canBeBar={hasBottomBar || !isWide} />
+        <div className="header-end">
+          <SearchButton />
+          {isWide && <ToolButtons tools={children ? [language] : [language, ...buttons]} />}
+          <MoreMenu
+            tools={tools.filter((tool) => !buttons.includes(tool))}
+            sections={allSections.filter((each) => each !== 'play' && !linked.includes(each))}
+            preferences={isWide ? [theme] : [language, theme]}
+          >
+            {menuButtons}
+          </MoreMenu>
+        </div>
       </div>
       {children && (
         <div className="header-section">
           {children}
-          {buttons}
+          {buttons.length > 0 && <ToolButtons tools={buttons} />}
         </div>
       )}
     </header>
+  );
+}
+
+/** The sections that have a link outside More. */
+function linkedSections({ hasBottomBar, isWide }: HeaderRoom, current: Section, hasLink: boolean): readonly Section[] {
+  if (hasBottomBar) return allSections;
+  // Check comes first, so that the others keep their places.
+  if (isWide) return [...(current === 'check' ? [current] : []), 'course', 'practise', 'teach'];
+  if (hasLink) return current === 'play' ? [] : ['play'];
+  return ['course', current === 'teach' || current === 'check' ? current : 'practise'];
+}
+
+function SearchButton(): JSX.Element {
+  const label = useWords()('story.find');
+  const openDialog = useOpenDialog();
+  return (
+    <button
+      type="button"
+      className="header-search"
+      title={`${label} (/)`}
+      aria-label={label}
+      aria-keyshortcuts="/"
+      data-testid="open-picker"
+      onClick={() => openDialog('picker')}
+    >
+      <svg viewBox="0 0 16 16" aria-hidden="true">
+        <path d="M10 10a4.6 4.6 0 1 0-.1.1L15 15" />
+      </svg>
+      <span>{label}</span>
+    </button>
   );
 }

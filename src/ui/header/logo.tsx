@@ -9,6 +9,6 @@ export const Logo = (): JSX.Element => (
       <circle cx="5.4" cy="15.2" r="2.6" />
       <circle cx="12.6" cy="15.2" r="2.6" />
     </svg>
-    Ensemble
+    <span>Ensemble</span>
   </strong>
 );

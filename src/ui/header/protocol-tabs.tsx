@@ -1,8 +1,8 @@
 import { type JSX, use, useState } from 'react';
 import { useWords } from '../../engine/i18n/use-words';
 import type { ProtocolTab } from '../../engine/runs/protocol-tab';
-import { usePageStore } from '../../state/page/use-page';
-import { RunLibraryContext, useOpenTab } from './run-library';
+import { usePage, usePageStore } from '../../state/page/use-page';
+import { RunLibraryContext, useOpenTab } from '../hooks/run-library';
 
 interface ProtocolTabsProps {
   readonly className: string;
@@ -15,6 +15,7 @@ export function ProtocolTabs({ className, onOpened }: ProtocolTabsProps): JSX.El
   const page = usePageStore();
   const { tabs, open } = use(RunLibraryContext);
   const current = useOpenTab();
+  const isInPlay = usePage(({ where }) => where.route.screen === 'play');
   const [loading, setLoading] = useState<ProtocolTab | null>(null);
   const choose = async (tab: ProtocolTab): Promise<void> => {
     setLoading(tab);
@@ -28,7 +29,7 @@ export function ProtocolTabs({ className, onOpened }: ProtocolTabsProps): JSX.El
         <button
           key={tab.name}
           type="button"
-          aria-current={tab === current || undefined}
+          aria-current={(isInPlay && tab === current) || undefined}
           aria-busy={tab === loading}
           data-testid={`protocol-${tab.protocols[0]}`}
           onClick={() => void choose(tab)}

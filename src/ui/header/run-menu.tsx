@@ -1,110 +1,66 @@
-import { type JSX, type ReactNode, use, useRef, useState } from 'react';
-import { flushSync } from 'react-dom';
+import { Fragment, type JSX } from 'react';
 import { useWords } from '../../engine/i18n/use-words';
-import { currentState } from '../../state/page/current-run';
-import { usePageStore } from '../../state/page/use-page';
 import { usePlayer } from '../../state/player/use-player';
-import { Button } from '../controls/button';
-import { Menu } from '../controls/menu';
-import { missingNotice } from '../hooks/failed-downloads';
-import { useStoryMeasures } from '../layout/use-story';
+import { useProtocolName } from '../caption/protocol-name';
+import type { ButtonKind } from '../controls';
+import { late } from '../late/late';
+import { MenuButton } from './menu-button';
 import { ProtocolTabs } from './protocol-tabs';
-import { type OfferedRun, RunLibraryContext, useOpenTab } from './run-library';
-import { useIsNarrow } from './use-is-narrow';
-import './run-menu.css';
+import type { HeaderRoom } from './use-header-room';
+
+const RunList = late(async () => (await import('./run-list')).RunList, Fragment);
+const ClusterFields = late(async () => (await import('./cluster-fields')).ClusterFields, Fragment);
 
 interface RunMenuProps {
-  /** The whole title, which the button may cut. */
-  readonly title: string;
-  readonly children: ReactNode;
+  readonly room: HeaderRoom;
+  /** Each of two runs has its own title. */
+  readonly isPair: boolean;
 }
 
-/** The title of the run, which opens a menu of other runs. */
-export function RunMenu({ title, children }: RunMenuProps): JSX.Element {
+/** The title of the run, which opens the list of runs. */
+export function RunMenu({ room: { hasTabs, isWide }, isPair }: RunMenuProps): JSX.Element {
   const t = useWords();
-  const page = usePageStore();
-  const { list } = use(RunLibraryContext);
-  const [anchor, setAnchor] = useState<HTMLElement | null>(null);
-  const [runs, setRuns] = useState<readonly OfferedRun[]>([]);
-  // The browser closes a menu before the click on its button arrives.
-  const wasOpen = useRef(false);
-  const show = (button: HTMLElement): void => {
-    setAnchor(button);
-    list(page.getState().language).then(setRuns, () => currentState(page).tell(missingNotice));
-  };
-  const close = (): void => {
-    // A dialog returns the focus to what had it, and the entry is gone by then.
-    flushSync(() => setAnchor(null));
-    anchor?.focus();
-  };
-  return (
-    <>
-      <Button
-        className="run-title"
-        title={title}
-        aria-haspopup="dialog"
-        aria-expanded={anchor !== null}
-        data-testid="open-runs"
-        onPointerDown={() => {
-          wasOpen.current = anchor !== null;
-        }}
-        onClick={({ currentTarget, detail }) => (wasOpen.current && detail > 0 ? setAnchor(null) : show(currentTarget))}
-      >
-        {children}
-      </Button>
-      {anchor !== null && (
-        <Menu name={t('story.runs.choose')} anchor={anchor} close={() => setAnchor(null)} coversRun>
-          <Entries runs={runs} close={close} />
-        </Menu>
-      )}
-    </>
-  );
-}
-
-function Entries({ runs, close }: { readonly runs: readonly OfferedRun[]; close(): void }): JSX.Element {
-  const t = useWords();
-  const page = usePageStore();
-  const { open } = use(RunLibraryContext);
-  const tab = useOpenTab();
-  const shownId = usePlayer(({ scenario }) => scenario.id);
-  const isNarrow = useIsNarrow();
-  const hasTabs = useStoryMeasures().kind === 'phone' || isNarrow;
-  const variants = (tab ? [tab.healthyRun, ...tab.variants] : []).flatMap((id) => runs.filter((run) => run.id === id));
-  const questions = runs
-    .filter((run) => run.entrance > 0 && !variants.includes(run))
-    .sort((a, b) => a.entrance - b.entrance);
-  const entry = (id: string, [label, remark]: readonly string[], act: () => void): JSX.Element => (
-    <button
-      key={id}
-      type="button"
-      aria-current={id === shownId || undefined}
-      data-testid={`choose-${id}`}
-      onClick={() => {
-        close();
-        act();
-      }}
-    >
-      {label} {remark && <small>{remark}</small>}
-    </button>
-  );
-  return (
-    <section className="run-menu">
-      {hasTabs && <ProtocolTabs className="run-menu-row" onOpened={close} />}
-      {variants.length > 1 && <h2>{t('story.runs.variants')}</h2>}
-      {variants.map(({ id, title, protocol, variant }) =>
-        entry(id, variants.length > 1 ? [protocol, variant] : [title, protocol], () =>
-          open(page, { kind: 'variant', id }),
-        ),
-      )}
-      {questions.length > 0 && <h2>{t('story.runs.questions')}</h2>}
-      {questions.map(({ id, title, protocol }) =>
-        entry(id, [title, protocol], () => open(page, { kind: 'question', id })),
-      )}
-      {/* When the list arrives, the focus must not stay at its end. */}
-      <div key={runs.length} className="run-menu-row">
-        {entry('every-run', [t('story.runs.all')], () => page.getState().navigate({ screen: 'runs' }))}
-        {entry('own-runs', [t('story.runs.own')], () => page.getState().openDialog('picker', { list: 'own' }))}
-      </div>
+  const { name } = useProtocolName();
+  const ownTitle = usePlayer((state) => state.title);
+  const title = isPair ? t('story.runs.choose') : ownTitle || name;
+  const menu = (close: () => void): JSX.Element => (
+    <section className="header-menu run-menu">
+      {!hasTabs && <ProtocolTabs className="menu-row" onOpened={close} />}
+      <RunList hasCluster={!isWide} close={close}>
+        <Loading />
+      </RunList>
     </section>
   );
+  return (
+    <MenuButton
+      className="run-title has-arrow"
+      title={title}
+      data-testid="open-runs"
+      menuName={t('story.runs.choose')}
+      menu={menu}
+    >
+      <strong className="header-name" data-repeated={title.startsWith(name) || undefined}>
+        <span>{name}</span>
+      </strong>{' '}
+      <span className="header-title">{title}</span>
+    </MenuButton>
+  );
 }
+
+export function ClusterMenu({ kind }: { readonly kind: ButtonKind }): JSX.Element {
+  const name = useWords()('story.header.cluster');
+  const menu = (close: () => void): JSX.Element => (
+    <section className="header-menu cluster-menu">
+      <ClusterFields close={close}>
+        <Loading />
+      </ClusterFields>
+    </section>
+  );
+  return (
+    <MenuButton kind={kind} className="header-cluster has-arrow" data-testid="open-cluster" menuName={name} menu={menu}>
+      {name}
+    </MenuButton>
+  );
+}
+
+const Loading = (): JSX.Element => <p role="status">{useWords()('app.late.loading')}</p>;

@@ -1,10 +1,10 @@
-import type { JSX, MouseEvent } from 'react';
+import type { ComponentProps, JSX, MouseEvent } from 'react';
 import { useStore } from 'zustand';
 import { useWords } from '../../engine/i18n/use-words';
 import { dueCount } from '../../state/page/due-count';
 import { isOneFile } from '../../state/page/one-file';
-import { addressOf, type Section, sections } from '../../state/page/routes';
-import { usePageStore } from '../../state/page/use-page';
+import { addressOf, factsOf, type Section, sections } from '../../state/page/routes';
+import { usePage, usePageStore } from '../../state/page/use-page';
 
 const testIds: Readonly<Record<Section, string>> = {
   play: 'open-play',
@@ -14,52 +14,57 @@ const testIds: Readonly<Record<Section, string>> = {
   teach: 'open-teach',
 };
 
-/** The position of the link that had the keyboard focus in the head that React is replacing. */
-let focused = -1;
+export const allSections = Object.keys(sections) as readonly Section[];
 
-/** Each screen has a head of its own, which takes over the focus from the one before. */
-function passFocus(nav: HTMLElement): () => void {
-  const links = [...nav.querySelectorAll('a')];
-  if (document.activeElement === document.body) links[focused]?.focus({ preventScroll: true });
-  return () => {
-    const position = links.findIndex((link) => link.matches(':focus-visible'));
-    if (position < 0) return;
-    focused = position;
-    queueMicrotask(() => {
-      focused = -1;
-    });
-  };
+export const useSection = (): Section => usePage(({ where }) => factsOf(where.route).section);
+
+interface SectionsProps {
+  readonly shown: readonly Section[];
+  /** The first picture cannot know the height of the window. So it has all links, and the style sheet makes them a bar or hides the others. */
+  readonly canBeBar: boolean;
 }
 
-/** The five parts of the page. On a phone they are a bar at the bottom. */
-export function Sections({ present }: { readonly present: Section }): JSX.Element {
+/** The parts of the page. On a tall phone they are a bar at the bottom. */
+export const Sections = ({ shown, canBeBar }: SectionsProps): JSX.Element => (
+  <nav className="header-sections" aria-label="Ensemble">
+    {(canBeBar ? allSections : shown).map((section) => (
+      <SectionLink
+        key={section}
+        section={section}
+        {...(!shown.includes(section) && { className: 'is-only-in-bar', 'data-testid': undefined })}
+      />
+    ))}
+  </nav>
+);
+
+export function SectionLink({
+  section,
+  children,
+  ...rest
+}: { readonly section: Section } & ComponentProps<'a'>): JSX.Element {
   const t = useWords();
   const page = usePageStore();
+  const isCurrent = useSection() === section;
   const due = useStore(dueCount);
-  const reminds = (section: Section): boolean => section === 'practise' && section !== present && due > 0;
-  const open = (event: MouseEvent, section: Section): void => {
+  const reminds = section === 'practise' && !isCurrent && due > 0;
+  const open = (event: MouseEvent): void => {
     // The browser opens another tab.
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
-    const isToList = section === 'practise' && present === 'practise';
+    const isToList = section === 'practise' && isCurrent;
     page.getState().navigate(isToList ? { screen: 'resume', last: 'list' } : sections[section]);
   };
   return (
-    <nav className="header-sections" aria-label="Ensemble" ref={passFocus}>
-      {(Object.keys(sections) as Section[]).map((section) => (
-        <a
-          key={section}
-          href={addressOf(sections[section]) || (isOneFile() ? '#' : './')}
-          aria-current={section === present ? 'page' : undefined}
-          title={reminds(section) ? t('story.due', { count: due }) : undefined}
-          data-label={t(`story.section.${section}`)}
-          data-testid={testIds[section]}
-          onClick={(event) => open(event, section)}
-        >
-          {t(`story.section.${section}`)}
-          {reminds(section) && <i className="header-due" data-count={due} aria-hidden="true" />}
-        </a>
-      ))}
-    </nav>
+    <a
+      href={addressOf(sections[section]) || (isOneFile() ? '#' : './')}
+      aria-current={isCurrent ? 'page' : undefined}
+      title={reminds ? t('story.due', { count: due }) : undefined}
+      data-testid={testIds[section]}
+      onClick={open}
+      {...rest}
+    >
+      {children ?? t(`story.section.${section}`)}
+      {reminds && <i className="header-due" data-count={due} aria-hidden="true" />}
+    </a>
   );
 }

@@ -6,6 +6,7 @@ import { usePlayParts } from '../band/use-run-parts';
 import { EditStart } from '../builder/edit-start';
 import type { StoryTalkProps } from '../caption/story-talk';
 import { RunHeader } from '../header/run-header';
+import { VariantLine } from '../header/variant-line';
 import { useLife } from '../hooks/use-life';
 import { pageBox, playKind } from '../layout/layout-of';
 import { useMeasures } from '../layout/measures';
@@ -43,6 +44,7 @@ export function StoryPage({ answer, children }: PropsWithChildren<StoryTalkProps
         <RunHeader />
         <main>
           <RunFrame layout={layout} shortcuts={<ActButtons />} talk={{ answer }} band={{ buttons, isEditable: true }}>
+            <VariantLine />
             {children}
           </RunFrame>
         </main>

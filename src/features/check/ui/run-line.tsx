@@ -9,11 +9,9 @@ import { checkDialogs, checkRoute, openCheck } from '../../../state/page/checkin
 import { isRunInFront } from '../../../state/page/current-run';
 import { usePage, usePageStore, usePair } from '../../../state/page/use-page';
 import { decisionAsOrigin } from '../../../state/page/way-back';
-import { hasEnded } from '../../../state/player/playback/transport';
 import { usePlayer } from '../../../state/player/use-player';
 import { runLinks } from '../../../ui/header/run-links';
 import type { HeaderTool } from '../../../ui/header/tools';
-import { useMeasures } from '../../../ui/layout/measures';
 import { useClicker } from './use-clicker';
 import { useDeciding, useDecision } from './use-decision';
 
@@ -30,7 +28,6 @@ interface RunLineProps {
 export function RunLine({ start, isPresenting }: RunLineProps): null {
   const t = useWords();
   const page = usePageStore();
-  const { kind } = useMeasures(false);
   const isAlone = usePair((pair) => pair === null);
   const isInFront = usePage(({ where, isWorkbench }) => isRunInFront(where) && !isWorkbench);
   const isShown = isInFront && isAlone && !isPresenting;
@@ -56,16 +53,15 @@ export function RunLine({ start, isPresenting }: RunLineProps): null {
   useDeciding(start, isAsking ? trace : null, isLinked ? patience : glance, idleMs);
   const isPast = usePlayer(({ step }) => decided?.type === 'decided' && step >= decided.step);
   const [rule] = trace.setup.rulesOff;
-  // In a menu, the link distracts nobody while the run plays.
-  const isTime = usePlayer((state) => kind === 'phone' || (!state.isPlaying && hasEnded(state)));
   // The checker has no model of a protocol that extends another. An answer must not replace a button under the finger.
-  const isOffered = cluster.entry.replaces === undefined && isTime && !isAsking && !isPast;
+  const isOffered = cluster.entry.replaces === undefined && !isAsking && !isPast;
   const count = trace.setup.rulesOff.length;
   useEffect(() => {
     if (!isShown) return;
     const linkTo = (dialog: 'decided' | 'cluster'): HeaderTool => ({
       id: `${dialog}-line`,
       label: t(`check.show.${dialog}`),
+      isInMenu: dialog === 'cluster',
       act: () => page.getState().navigate(checkRoute(checkDialogs[dialog])),
     });
     const links = isPast ? [linkTo('decided')] : [];

@@ -61,7 +61,7 @@ function CourseHeader({ hasLesson }: { readonly hasLesson: boolean }): JSX.Eleme
   const openDialog = useOpenDialog();
   const route = usePage(({ where }) => where.route);
   const section = factsOf(route).section === 'teach' ? 'teach' : 'course';
-  const share = { id: 'open-share', label: t('story.share'), act: () => openDialog('share') };
+  const share = { id: 'open-share', label: t('story.share'), isInMenu: true, act: () => openDialog('share') };
   // The link to an unknown lesson shows the contents.
   const hasTabs = route.screen === 'lesson' ? !hasLesson : !('stop' in route) && route.screen !== 'join';
   // The lesson's own button has scrolled away by then.

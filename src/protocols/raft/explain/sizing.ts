@@ -4,8 +4,13 @@ import type { Raft } from '../model/state';
 
 export const sizing: Sizing<Raft> = {
   sizeOf: ({ config }) => ({ of: 'servers', count: config.members.voters.length }),
+  nonVoters: { of: 'learners', countIn: ({ config }) => config.members.learners.length },
+  switches: [
+    { key: 'preVote', value: 'on', labelId: 'raft.switch.preVote', isOn: ({ config }) => config.preVote },
+    { key: 'checkQuorum', value: 'on', labelId: 'raft.switch.checkQuorum', isOn: ({ config }) => config.checkQuorum },
+  ],
   resized: ({ config }) => ({
-    fields: { config: pickFields(config, ['preVote', 'checkQuorum', 'reads', 'backOff']) },
+    fields: { config: pickFields(config, ['reads', 'backOff']) },
     request: 'leader set x 1',
   }),
 };

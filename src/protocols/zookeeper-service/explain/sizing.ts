@@ -6,6 +6,7 @@ import { defaultFeatures, type Service } from '../model/state';
 /** The clients keep their names, but can connect to any server. Those that have joined later do so again. */
 export const sizing: Sizing<Service> = {
   sizeOf: ({ config }) => ({ of: 'servers', count: config.voters.length }),
+  nonVoters: { of: 'observers', state: 'observing', countIn: ({ config }) => config.observers.length },
   resized: ({ config, clients }) => {
     const named = Object.entries(isRecord(clients) ? clients : {}).map(
       ([name, options]) => [name, pickFields(options, ['role', 'start', 'timeout', 'readOnly'])] as const,

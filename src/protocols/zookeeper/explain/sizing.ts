@@ -4,8 +4,18 @@ import type { ZooKeeper } from '../model/state';
 
 export const sizing: Sizing<ZooKeeper> = {
   sizeOf: ({ config }) => ({ of: 'servers', count: config.voters.length }),
+  nonVoters: { of: 'observers', state: 'observing', countIn: ({ config }) => config.observers.length },
+  switches: [
+    {
+      key: 'variant',
+      value: 'paper',
+      labelId: 'zookeeper.switch.paper',
+      excludesNonVoters: true,
+      isOn: ({ config }) => config.variant === 'paper',
+    },
+  ],
   resized: ({ config }) => ({
-    fields: { config: pickFields(config, ['variant', 'syncRule']) },
+    fields: { config: pickFields(config, ['syncRule']) },
     request: 'S1 create /hello "world"',
   }),
 };

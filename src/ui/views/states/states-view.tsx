@@ -8,6 +8,7 @@ import { usePlayer } from '../../../state/player/use-player';
 import { Button, Tabs } from '../../controls';
 import type { ViewProps } from '../../layout/box';
 import { useLeastText } from '../use-least-text';
+import { AddObserver } from './add-observer';
 import { chartsOf, focusIn, menuSize } from './charts';
 import { hasAll } from './close-ups';
 import { type FigureNow, figureNow, type SeatedToken } from './figure-now';
@@ -21,7 +22,7 @@ import { useTravel } from './use-travel';
 import { fullName, type Wording, wordingOf } from './wording';
 
 /** The state charts of the run, with each process as a token on its state. */
-export function StatesView({ box }: ViewProps): JSX.Element | null {
+export function StatesView({ box, isEditable = false }: ViewProps): JSX.Element | null {
   const { width, height } = box;
   const t = useWords();
   const portrait = usePlayer((state) => state.entry.portrait);
@@ -75,6 +76,7 @@ export function StatesView({ box }: ViewProps): JSX.Element | null {
         selected={selected}
         width={width}
         height={height}
+        isEditable={isEditable}
       />
     </div>
   );
@@ -88,9 +90,19 @@ interface LiveSheetProps {
   readonly selected: ProcessId | null;
   readonly width: number;
   readonly height: number;
+  readonly isEditable: boolean;
 }
 
-function LiveSheet({ sheet, origin, moment, wording, selected, width, height }: LiveSheetProps): JSX.Element {
+function LiveSheet({
+  sheet,
+  origin,
+  moment,
+  wording,
+  selected,
+  width,
+  height,
+  isEditable,
+}: LiveSheetProps): JSX.Element {
   const t = useWords();
   const select = usePlayer((state) => state.select);
   const [opened, open] = useState<DrawnState | null>(null);
@@ -133,6 +145,7 @@ function LiveSheet({ sheet, origin, moment, wording, selected, width, height }: 
           ))}
         </g>
       </svg>
+      {isEditable && <AddObserver figures={figures} origin={origin} scale={sheet.scale} />}
       <p className="visually-hidden">{figures.flatMap((figure) => describeMoves(figure, t, wording)).join(' ')}</p>
       {home && (
         <StateDetails

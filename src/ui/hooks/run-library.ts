@@ -1,36 +1,32 @@
 import { createContext, use } from 'react';
 import type { LanguageTag } from '../../engine/i18n/languages';
-import type { ProtocolTab } from '../../engine/runs/protocol-tab';
+import { assert } from '../../engine/kernel/assert';
+import type { ProtocolTab, TabRuns } from '../../engine/runs/protocol-tab';
+import type { ClusterChange } from '../../engine/runs/resized-cluster';
 import type { PageStore } from '../../state/page/contract';
 import { usePage } from '../../state/page/use-page';
 import { useRun } from '../../state/player/use-player';
 
-export interface OfferedRun {
-  readonly id: string;
-  readonly title: string;
-  readonly protocol: string;
-  /** Empty for the usual one. */
-  readonly variant: string;
-  /** Its place among the first questions of the page, or 0. */
-  readonly entrance: number;
-}
-
 export type RunChoice =
   | { readonly kind: 'tab'; readonly tab: ProtocolTab }
-  | { readonly kind: 'size'; readonly count: number }
+  | { readonly kind: 'cluster'; readonly change: ClusterChange }
   | { readonly kind: 'variant' | 'question'; readonly id: string };
 
 /** What the header can open. Only the app knows the packages. */
 export interface RunLibrary {
   readonly tabs: readonly ProtocolTab[];
-  list(language: LanguageTag): Promise<readonly OfferedRun[]>;
+  /** By the name of the tab. It returns the same promise each time, as `use` requires. */
+  list(language: LanguageTag): Promise<Readonly<Record<string, TabRuns>>>;
   /** Loads and opens it, unless the user has chosen something else by then. It reports a failed download. */
   open(page: PageStore, choice: RunChoice): Promise<void>;
+  /** Resolves when the last choice has opened or failed. */
+  whenOpened(): Promise<void>;
 }
 
 export const RunLibraryContext = createContext<RunLibrary>({
   tabs: [],
-  list: async () => [],
+  list: async () => ({}),
+  whenOpened: async () => undefined,
   open: async () => undefined,
 });
 
@@ -39,4 +35,12 @@ export function useOpenTab(): ProtocolTab | null {
   const first = usePage((page) => page.first);
   const protocol = useRun(first, ({ entry }) => entry.protocol.id);
   return use(RunLibraryContext).tabs.find(({ protocols }) => protocols.includes(protocol)) ?? null;
+}
+
+/** It suspends until the list has loaded. */
+export function useTabRuns({ name }: ProtocolTab): TabRuns {
+  const language = usePage((page) => page.language);
+  const runs = use(use(RunLibraryContext).list(language))[name];
+  assert(runs !== undefined, 'the build lists the runs of every tab');
+  return runs;
 }

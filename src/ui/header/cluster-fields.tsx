@@ -1,0 +1,175 @@
+import { type JSX, type ReactNode, use } from 'react';
+import { useWords } from '../../engine/i18n/use-words';
+import type { ClusterSize } from '../../engine/kernel/sizing';
+import { type ProtocolTab, variantKeyOf } from '../../engine/runs/protocol-tab';
+import { type ClusterChange, nextSize } from '../../engine/runs/resized-cluster';
+import { currentTrace } from '../../engine/runs/selectors';
+import { startOver } from '../../state/page/start-over';
+import { usePageStore, usePair } from '../../state/page/use-page';
+import { usePlayer } from '../../state/player/use-player';
+import { RunLibraryContext, useOpenTab, useTabRuns } from '../hooks/run-library';
+
+/** The size and the variant of the cluster, Start over, and Edit the start. */
+export function ClusterFields({ close }: { close(): void }): JSX.Element {
+  const t = useWords();
+  const page = usePageStore();
+  const { whenOpened } = use(RunLibraryContext);
+  const tab = useOpenTab();
+  const isPair = usePair((pair) => pair !== null);
+  const actOnRun = async (act: () => void): Promise<void> => {
+    close();
+    // The user means the run that they have chosen last, which may still be loading.
+    await whenOpened();
+    const { route, dialog } = page.getState().where;
+    if (route.screen === 'play' && dialog === null) act();
+  };
+  return (
+    <div className="cluster-fields">
+      <p>{t('story.cluster.note')}</p>
+      {!isPair && <SizingRows />}
+      {tab && tab.variants.length > 0 && <Variants tab={tab} close={close} />}
+      <div className="menu-row">
+        <button type="button" data-testid="start-over" onClick={() => actOnRun(() => startOver(page))}>
+          {t('story.startOver')}
+        </button>
+        <button
+          type="button"
+          data-testid="edit-start"
+          onClick={() => actOnRun(() => page.getState().openDialog('builder'))}
+        >
+          {t('story.editStart')}…
+        </button>
+      </div>
+    </div>
+  );
+}
+
+/** The menu stays open, so that the user can change several of these. */
+function SizingRows(): JSX.Element | null {
+  const t = useWords();
+  const page = usePageStore();
+  const { open } = use(RunLibraryContext);
+  const setup = usePlayer((state) => currentTrace(state).setup);
+  const sizing = usePlayer(({ entry }) => entry.sizing);
+  if (sizing === undefined) return null;
+  const { nonVoters, switches } = sizing;
+  const start = (change: ClusterChange): void => void open(page, { kind: 'cluster', change });
+  return (
+    <>
+      <Sizes size={sizing.sizeOf(setup)} choose={(count) => start({ count })} />
+      {nonVoters && (
+        <Row label={t(`story.cluster.${nonVoters.of}`)} className="segments">
+          {including([0, 1, 2], nonVoters.countIn(setup)).map((count) => (
+            <button
+              key={count}
+              type="button"
+              aria-pressed={count === nonVoters.countIn(setup)}
+              data-testid={`${nonVoters.of}-${count}`}
+              onClick={() => count !== nonVoters.countIn(setup) && start({ nonVoters: count })}
+            >
+              {count || t('story.cluster.none')}
+            </button>
+          ))}
+        </Row>
+      )}
+      {switches && (
+        <Row label={t('story.cluster.variant')} className="switches">
+          {switches.map(({ key, labelId, isOn }) => (
+            <button
+              key={key}
+              type="button"
+              role="switch"
+              aria-checked={isOn(setup)}
+              onClick={() => start({ toggled: key })}
+            >
+              <i aria-hidden="true">{isOn(setup) && '✓'}</i>
+              {t(labelId)}
+            </button>
+          ))}
+        </Row>
+      )}
+    </>
+  );
+}
+
+const including = (counts: readonly number[], current: number): readonly number[] =>
+  [...new Set([...counts, current])].sort((a, b) => a - b);
+
+function Sizes({ size, choose }: { readonly size: ClusterSize; choose(count: number): void }): JSX.Element {
+  const t = useWords();
+  const step = (name: 'fewer' | 'more', sign: string, count: number | null): JSX.Element => {
+    const label = t(`story.size.${name}`, { of: size.of });
+    return (
+      <button
+        type="button"
+        title={label}
+        aria-label={label}
+        aria-disabled={count === null}
+        data-testid={`size-${name}`}
+        onClick={() => count !== null && choose(count)}
+      >
+        {sign}
+      </button>
+    );
+  };
+  return (
+    <Row label={t(`story.cluster.${size.of}`)} className="segments">
+      {step('fewer', '−', nextSize(size.count, -1))}
+      {including([3, 4, 5, 7, 9], size.count).map((count) => (
+        <button
+          key={count}
+          type="button"
+          aria-label={t('story.size.count', { of: size.of, count })}
+          aria-pressed={count === size.count}
+          data-testid={count === size.count ? 'size' : undefined}
+          data-count={count}
+          onClick={() => count !== size.count && choose(count)}
+        >
+          {count}
+        </button>
+      ))}
+      {step('more', '+', nextSize(size.count, 1))}
+    </Row>
+  );
+}
+
+function Variants({ tab, close }: { readonly tab: ProtocolTab; close(): void }): JSX.Element {
+  const t = useWords();
+  const page = usePageStore();
+  const { open } = use(RunLibraryContext);
+  const current = usePlayer((state) => variantKeyOf(state.entry, currentTrace(state).setup));
+  const { variants } = useTabRuns(tab);
+  return (
+    <Row label={t('story.cluster.variant')} className="segments is-column">
+      {variants.map(({ id, key, name }) => (
+        <button
+          key={id}
+          type="button"
+          aria-pressed={key === current}
+          data-testid={`choose-${id}`}
+          onClick={() => {
+            close();
+            void open(page, { kind: 'variant', id });
+          }}
+        >
+          {name}
+        </button>
+      ))}
+    </Row>
+  );
+}
+
+interface RowProps {
+  readonly label: string;
+  readonly className: string;
+  readonly children: ReactNode;
+}
+
+const Row = ({ label, className, children }: RowProps): JSX.Element => (
+  <>
+    <strong aria-hidden="true">{label}</strong>
+    <fieldset className={className} aria-label={label}>
+      {children}
+    </fieldset>
+  </>
+);

@@ -1,0 +1,5 @@
+import { createStore } from 'zustand/vanilla';
+import type { HeaderTool } from './tools';
+
+/** What a feature offers about the run. A laptop shows it above the arcs, unless it belongs into More. */
+export const runLinks = createStore<readonly HeaderTool[]>()(() => []);

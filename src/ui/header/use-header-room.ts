@@ -1,0 +1,35 @@
+import { use, useSyncExternalStore } from 'react';
+import { LikelyViewport, useMeasures } from '../layout/measures';
+
+export interface HeaderRoom {
+  readonly isPhone: boolean;
+  readonly hasBottomBar: boolean;
+  /** Whether the protocols have tabs. Otherwise they are in the list of runs. */
+  readonly hasTabs: boolean;
+  /** Whether Cluster, Teach, the language, Present and Export fit into the row. */
+  readonly isWide: boolean;
+}
+
+/** On a phone or tablet, a link such as the way back takes the room of several buttons. */
+export function useHeaderRoom(hasLink = false): HeaderRoom {
+  const { kind, isSideways, hasBottomBar } = useMeasures(false);
+  const isPhone = kind === 'phone';
+  // As in header.css, which hides the tabs too, so that the first picture fits every width.
+  const hasTabs = useIsWiderThan(1180) && !isPhone;
+  const isTablet = useIsWiderThan(700);
+  return { isPhone, hasBottomBar, hasTabs, isWide: !isPhone || ((isSideways || isTablet) && !hasLink) };
+}
+
+function useIsWiderThan(pixels: number): boolean {
+  const likely = use(LikelyViewport);
+  return useSyncExternalStore(
+    onResize,
+    () => window.innerWidth > pixels,
+    () => likely.width > pixels,
+  );
+}
+
+function onResize(listener: () => void): () => void {
+  window.addEventListener('resize', listener);
+  return () => window.removeEventListener('resize', listener);
+}

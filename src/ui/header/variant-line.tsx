@@ -1,0 +1,37 @@
+import type { JSX } from 'react';
+import { useStore } from 'zustand';
+import { useWords } from '../../engine/i18n/use-words';
+import { currentTrace } from '../../engine/runs/selectors';
+import { usePlayer } from '../../state/player/use-player';
+import { useProtocolName } from '../caption/protocol-name';
+import { Button } from '../controls';
+import { useOpenTab } from '../hooks/run-library';
+import { useLayout } from '../layout/use-layout';
+import { runLinks } from './run-links';
+import { useHeaderRoom } from './use-header-room';
+import './variant-line.css';
+
+/** Above the arcs: how the run differs from the protocol that the header names. A projector has that in its caption. */
+export function VariantLine(): JSX.Element | null {
+  const t = useWords();
+  const { kind, boxes } = useLayout();
+  const { hasTabs, isPhone } = useHeaderRoom();
+  const { name, variant } = useProtocolName();
+  const { protocol, sizing } = usePlayer((state) => state.entry);
+  const setup = usePlayer((state) => currentTrace(state).setup);
+  const isNamed = useOpenTab()?.protocols[0] === protocol.id || !hasTabs;
+  const links = useStore(runLinks).filter(({ isInMenu }) => !isInMenu && !isPhone);
+  const switches = (sizing?.switches ?? []).filter(({ isOn }) => isOn(setup)).map(({ labelId }) => t(labelId));
+  const text = [isNamed ? '' : name, variant, ...switches].filter(Boolean).join(' · ');
+  if (kind === 'projector' || boxes.messages.height === 0) return null;
+  return (
+    <div className="variant-line">
+      {text && <span data-testid="variant">{text}</span>}
+      {links.map(({ id, label, act }) => (
+        <Button key={id} kind="quiet" data-testid={id} onClick={() => act()}>
+          {label} <span aria-hidden="true">›</span>
+        </Button>
+      ))}
+    </div>
+  );
+}
