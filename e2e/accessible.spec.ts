@@ -1,5 +1,5 @@
 import { violationsIn } from './accessibility';
-import { command, inWorkbench, leaders, openPage, picture, server, stage, toEnd } from './ensemble-page';
+import { command, inWorkbench, leaders, openPage, picture, pressInHeader, server, stage, toEnd } from './ensemble-page';
 import { expect, type Page, test } from './test';
 
 test.use(inWorkbench);
@@ -12,7 +12,7 @@ interface View {
 }
 
 const views: readonly View[] = [
-  { name: 'sharing', part: '[data-testid=dialog-share]', open: (page) => page.getByTestId('open-share').click() },
+  { name: 'sharing', part: '[data-testid=dialog-share]', open: (page) => pressInHeader(page, 'open-share') },
   { name: 'run until', part: '[data-testid=dialog-stops]', open: (page) => page.getByTestId('stops').click() },
   {
     name: 'the properties',

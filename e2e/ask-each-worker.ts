@@ -34,6 +34,7 @@ export async function askEachWorker({ until }) {
 
   await press('button', 'Play it');
   await until(`location.hash === ''`);
+  await press('.is-above-run [data-testid=open-menu]');
   await press('[data-testid=open-check]');
   expect(await read('check-answer', /Yes|not within these bounds/)).toBe('Yes');
 

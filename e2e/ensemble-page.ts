@@ -29,10 +29,24 @@ export async function openPage(
   await expect(page.locator('html')).toHaveAttribute('lang', language);
 }
 
-/** Presses a button of the header. A phone has it in its menu. */
+/** Presses a control of the header, in its row or in one of its menus. */
 export async function pressInHeader(page: Page, id: string): Promise<void> {
-  if ((page.viewportSize()?.width ?? 0) <= 700) await page.getByTestId('open-menu').click();
-  await page.getByTestId(id).click();
+  await (await showInHeader(page, id)).click();
+}
+
+/** Opens the menu that has this control, unless it is visible already. */
+export async function showInHeader(page: Page, id: string): Promise<Locator> {
+  const control = page.getByTestId(id).filter({ visible: true });
+  // A screen that is loading will replace its header, and with it an open menu.
+  await control.or(page.locator('.story:not(.waiting-screen) > .header .header-more[data-testid]')).first().waitFor();
+  if (!(await control.isVisible())) await pressInHeader(page, menuOf(id));
+  return control;
+}
+
+function menuOf(id: string): string {
+  if (id === 'open-menu') throw new Error('The header is hidden');
+  if (/^(size|observers-|learners-|start-over|edit-start)/.test(id)) return 'open-cluster';
+  return /^(open-cluster|protocol-|choose-)/.test(id) ? 'open-runs' : 'open-menu';
 }
 
 export const stage = (page: Page): Locator => page.getByTestId('stage');
@@ -120,7 +134,7 @@ export async function exported(
 
 /** Goes from any page to the place where a teacher makes and grades assignments. */
 export async function openHomework(page: Page): Promise<void> {
-  await page.getByTestId('open-teach').click();
+  await pressInHeader(page, 'open-teach');
   await page.getByTestId('open-homework').click();
 }
 

@@ -1,10 +1,10 @@
-import { openPage, stepNumber } from './ensemble-page';
+import { openPage, pressInHeader, stepNumber } from './ensemble-page';
 import { expect, test } from './test';
 
 // Chromium joins the consequences of all rules with `:has`. So one rule that ends in `*` can spoil every step.
 test('a step computes the styles of what it changes, and not of the whole page', async ({ page, browser }) => {
   await openPage(page);
-  await page.getByTestId('workbench').click();
+  await pressInHeader(page, 'workbench');
   await page.getByRole('listbox', { name: 'Events' }).waitFor();
   // A part that arrives during the measurement would count as a change.
   await page.getByTestId('inspector').waitFor();

@@ -5,7 +5,7 @@ import { fileId } from '../src/engine/lessons/file-id';
 import { zipLecture } from '../src/engine/lessons/lecture-zip';
 import { templatePath } from '../src/engine/sharing/one-file/template-path';
 import { samplePdf } from '../src/features/course/ui/pdf/pdf-fixture';
-import { leaders } from './ensemble-page';
+import { leaders, pressInHeader } from './ensemble-page';
 import { givenLecture } from './given-lecture';
 import { expect, test } from './test';
 
@@ -62,7 +62,7 @@ test('a student reads a given lecture offline, reloads it, and passes it on', as
   await student.goto(`${student.url()}&stop=2`);
   await student.reload();
   await expect(leaders(student)).toBeVisible(patiently);
-  await student.getByTestId('open-share').click();
+  await pressInHeader(student, 'open-share');
   const { text, pdf } = await givenLecture(student);
   expect([text.match(/SECRET|data:image/g), fileId(pdf)]).toEqual([['data:image'], fileId(slides)]);
   await expect(student.getByTestId(/^(share-link|lecture-pdf)$/)).toHaveCount(0);

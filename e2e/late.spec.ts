@@ -1,4 +1,4 @@
-import { notice, server, stage } from './ensemble-page';
+import { notice, pressInHeader, server, stage } from './ensemble-page';
 import { expect, type Page, type Route, test } from './test';
 
 test.use({ preloads: true });
@@ -28,7 +28,7 @@ test('the user kills the leader without the Workbench, which shows an error and 
   await expect(page.getByTestId('claim')).toContainText('S4 leads epoch 2');
   // Missing texts would show as their ids.
   expect(await page.locator('body').innerText()).not.toMatch(/\b[a-z-]+\.[a-z][\w.-]*[a-z]\b/i);
-  await page.getByTestId('workbench').click();
+  await pressInHeader(page, 'workbench');
   await expect(missing(page)).toContainText('did not load');
 
   // Without a server, a reload would end on an error page of the browser.

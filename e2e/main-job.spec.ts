@@ -8,6 +8,7 @@ import {
   notice,
   openPage,
   picture,
+  pressInHeader,
   server,
   stage,
   stepNumber,
@@ -116,7 +117,7 @@ test('the command line helps', async ({ page }) => {
     ];
     expect(message.y).toBeGreaterThanOrEqual(controls.y + controls.height);
     expect(message.y + message.height).toBeLessThan(view.y);
-    await page.getByTestId('workbench').click();
+    await pressInHeader(page, 'workbench');
     await expect(notice(page)).toBeHidden();
   });
 });

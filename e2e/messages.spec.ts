@@ -55,7 +55,7 @@ test('a lecturer reads, scrolls, explains and presents the messages of an electi
     }
     expect(new Set(visited).size).toBe(4);
     await page.keyboard.press('s');
-    await expect(page.getByTestId('open-share')).toBeHidden();
+    await expect(page.getByTestId('open-menu')).toBeHidden();
     await page.keyboard.press('f');
     await expect(page.getByTestId('stage')).toBeHidden();
     for (const [key, position] of [

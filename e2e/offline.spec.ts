@@ -2,7 +2,7 @@ import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import serveStatic from 'serve-static';
 import { linkTo } from '../src/features/practice/model/assignment-link';
-import { claim, command, leaders, openPage, pick, server, stage, toEnd } from './ensemble-page';
+import { claim, command, leaders, openPage, pick, pressInHeader, server, stage, toEnd } from './ensemble-page';
 import { expect, type Page, test } from './test';
 
 test.use({ preloads: true });
@@ -68,7 +68,7 @@ test('the page works offline from the first visit on, in both languages, with ev
   await page.getByTestId('open-study').click();
   await page.getByTestId('study').getByTestId('open-play').click();
   await page.reload();
-  await page.getByTestId('workbench').click();
+  await pressInHeader(page, 'workbench');
   await expect(page.getByTestId('inspector')).toBeVisible();
   await toEnd(page);
   await command(page, 'crash leader');

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { gradeRows } from '../scripts/release/page';
 import { samplePdf } from '../src/features/course/ui/pdf/pdf-fixture';
 import { packLecture } from '../src/features/lecture/model/lecture-link';
-import { claim, leaderName, leaders, notice, server, toEnd } from './ensemble-page';
+import { claim, leaderName, leaders, notice, pressInHeader, server, toEnd } from './ensemble-page';
 import { openExport, pngSize, saved } from './export-files';
 import { htmlWith, onDisk, pdfLecture, tryWholeFile } from './html-files';
 import { expect as quickly, test } from './test';
@@ -117,7 +117,7 @@ test('a run keeps its acts in a reload, in another file and in pictures, and has
   expect(String((await saved(page, 'html')).bytes)).not.toMatch(/file:\/|blob:/);
   await page.keyboard.press('Escape');
 
-  await page.getByTestId('open-share').click();
+  await pressInHeader(page, 'open-share');
   await page.goto(await saveFile(page, 'again.html'));
   await expect(dead).toHaveAttribute('data-life', 'down');
   await page.keyboard.press('s');
@@ -134,7 +134,7 @@ test('a file has formulas, lessons, the search and Chinese, and says what it can
   await page.goto(file);
   await expect(page.locator('math').first()).toBeVisible();
   await expect(page).toHaveTitle(/Week 3/);
-  await page.getByTestId('open-teach').click();
+  await pressInHeader(page, 'open-teach');
   await choosePdf(page);
   await expect(page.getByText('This HTML file has no PDF reader')).toBeVisible();
   await page.getByTestId('open-homework').click();

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { writeHtmlFile } from '../src/engine/sharing/one-file/html-file';
 import { linkTo } from '../src/features/practice/model/assignment-link';
-import { notice, openPage, server } from './ensemble-page';
+import { notice, openPage, pressInHeader, server } from './ensemble-page';
 import { expect, test } from './test';
 
 const slowly = expect.configure({ timeout: 60_000 });
@@ -62,7 +62,7 @@ test('an error shows on top of every kind of screen, which stays', async ({ page
     await expect(error).toHaveCount(0);
     await expect(page.getByTestId(id)).toBeVisible();
   };
-  await page.getByTestId('open-share').click();
+  await pressInHeader(page, 'open-share');
   await refuse('dialog-share');
   for (const [hash, id] of [
     ['history', 'dialog-overview-history'],

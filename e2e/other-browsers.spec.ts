@@ -1,7 +1,7 @@
 // Chromium imitates other browsers and keyboards here.
 import { readdirSync, readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
-import { claim, leaderName, openPage, server, stage, toEnd, whenIndexed } from './ensemble-page';
+import { claim, leaderName, openPage, pressInHeader, server, stage, toEnd, whenIndexed } from './ensemble-page';
 import { expect, type Page, test } from './test';
 
 test.use({ preloads: true });
@@ -46,7 +46,7 @@ test('the oldest browsers run the main job, menus, links and the study mode, als
   await openPage(page);
   await toEnd(page);
   await server(page, 'S5').click();
-  const more = page.getByRole('button', { name: 'More', exact: true });
+  const more = page.locator('[data-verb=more]');
   await more.click();
   await expect(page.getByTestId('menu')).toBeInViewport({ ratio: 1 });
   await page.keyboard.press('Escape');
@@ -60,7 +60,7 @@ test('the oldest browsers run the main job, menus, links and the study mode, als
   const leader = await leaderName(page);
   expect(leader).not.toBe('S5');
 
-  await page.getByTestId('open-share').click();
+  await pressInHeader(page, 'open-share');
   await page.getByTestId('copy-link').click();
   const link = await pasted(page);
   expect(link).toContain('#run=1.');

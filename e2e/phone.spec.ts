@@ -7,6 +7,7 @@ import {
   leaders,
   openPage,
   pick,
+  pressInHeader,
   server,
   showView,
   stepNumber,
@@ -142,7 +143,7 @@ test('the phase and the terms of a commit protocol stay readable', async ({ page
   ] as const) {
     await tapInSight(page.getByRole('button', { name: 'Next sentence' }));
     await expect(page.locator('.header-chapter')).toHaveText(phase);
-    await page.getByTestId('open-key').tap();
+    await pressInHeader(page, 'open-key');
     await expect(page.getByTestId('help')).toContainText(term);
     expect(await isInside('.header-chapter', '.header-section'), phase).toBe(true);
     expect(await isInside('.help-box > div', '.story-help'), term).toBe(true);
@@ -183,8 +184,7 @@ test('the Workbench fits on a phone', async ({ page }) => {
   await test.step('every dialog fits on a phone', async () => {
     await toEnd(page);
     for (const dialog of dialogs) {
-      if (['builder', 'share', 'export'].includes(dialog)) await page.getByTestId('open-menu').tap();
-      await page.getByTestId(dialog === 'builder' ? 'edit-start' : `open-${dialog}`).tap();
+      await pressInHeader(page, dialog === 'builder' ? 'edit-start' : `open-${dialog}`);
       await expect(page.getByTestId(`dialog-${dialog}`)).toBeVisible();
       const box = await page.getByTestId(`dialog-${dialog}`).boundingBox();
       expect((box?.x ?? -1) >= 0 && (box?.x ?? 0) + (box?.width ?? 999) <= 390, dialog).toBe(true);

@@ -1,9 +1,9 @@
-import { openPage } from './ensemble-page';
+import { openPage, pressInHeader } from './ensemble-page';
 import { expect, test } from './test';
 
 test('a typed goal is found, played, and still there afterwards', async ({ page }) => {
   await page.goto('/#scenario=raft-election');
-  await page.getByRole('navigation').getByText('Check', { exact: true }).click();
+  await pressInHeader(page, 'open-check');
   await page.getByRole('button', { name: 'Goal', exact: true }).click();
   const field = page.getByLabel('Goals, in their order');
   await field.fill('S2 value x 1');
@@ -29,7 +29,7 @@ test('a No about a log offers the search with one entry in a message', async ({ 
   }, `---\ntitle: Forked logs\nprotocol: raft\nservers: 3\n${disks}\n---\n`);
   await page.dispatchEvent('body', 'drop', { dataTransfer });
   await expect(page.getByText('Forked logs').first()).toBeVisible();
-  await page.getByTestId('open-check').click();
+  await pressInHeader(page, 'open-check');
   await page.getByText('Goal', { exact: true }).click();
   const field = page.getByLabel('Goals, in their order');
   await field.fill('S2 log 1 2');

@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { violationsIn } from './accessibility';
-import { command, inWorkbench, openPage, pick, stage, toEnd } from './ensemble-page';
+import { command, inWorkbench, openPage, pick, pressInHeader, stage, toEnd } from './ensemble-page';
 import { expect, type Page, test } from './test';
 
 test.use(inWorkbench);
@@ -44,7 +44,7 @@ async function tour(page: Page, look: (where: string, part: string) => Promise<v
   await look('at the menu of a server', '.acts');
   await page.keyboard.press('Escape');
   for (const dialog of ['picker', 'builder', 'export', 'keys']) {
-    await page.getByTestId(dialog === 'builder' ? 'edit-start' : `open-${dialog}`).click();
+    await pressInHeader(page, dialog === 'builder' ? 'edit-start' : `open-${dialog}`);
     await expect(page.getByTestId(`dialog-${dialog}`)).toBeVisible();
     await look(`at the dialog: ${dialog}`, `[data-testid=dialog-${dialog}]`);
     await page.getByTestId(`dialog-${dialog}`).press('Escape');
@@ -83,7 +83,7 @@ test('if a language does not load, the page keeps the current one until it does'
 
 test('the page remembers the chosen theme', async ({ page }) => {
   await openPage(page, { theme: 'dark' });
-  await page.getByTestId('theme').click();
+  await pressInHeader(page, 'theme');
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'light');
   await page.reload();
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'light');

@@ -1,4 +1,4 @@
-import { openPage, stage } from './ensemble-page';
+import { openPage, pressInHeader, stage } from './ensemble-page';
 import { expect, type Page, test } from './test';
 
 const slowly = expect.configure({ timeout: 30_000 });
@@ -31,7 +31,7 @@ test('a link to a run shows that run from each kind of screen, and Back returns'
 
 test('the address follows from Course to Check, and Escape leads back', async ({ page }) => {
   await page.goto('/#course');
-  await page.getByTestId('course').getByTestId('open-check').click();
+  await pressInHeader(page, 'open-check');
   await expectScreen(page, '#check', 'Check', 'Check');
   await page.keyboard.press('Escape');
   await expectScreen(page, '#course', 'How computers agree', 'Course');
@@ -83,12 +83,14 @@ test('Back from a result of the search returns to the results, also after a relo
 test('a link of the head keeps the keyboard focus on the next screen', async ({ page }) => {
   await openPage(page);
   await page.keyboard.press('Tab');
-  for (const link of ['open-course', 'open-teach', 'open-play'].map((id) => page.getByTestId(id))) {
+  for (const link of ['open-course', 'open-teach'].map((id) => page.getByTestId(id))) {
     await link.press('Enter');
     await slowly(link).toHaveAttribute('aria-current', 'page');
     await slowly(page.getByTestId('waiting')).toHaveCount(0);
     await expect(link).toBeFocused();
   }
+  await page.getByTestId('open-play').press('Enter');
+  await expect(page.getByTestId('open-runs')).toBeFocused();
 });
 
 test('the checker says that an address names nothing, and answers no other question', async ({ page }) => {

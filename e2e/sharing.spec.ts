@@ -1,5 +1,16 @@
 import { writeFileSync } from 'node:fs';
-import { branchCount, command, exported, inWorkbench, openFile, openPage, pick, stage, toEnd } from './ensemble-page';
+import {
+  branchCount,
+  command,
+  exported,
+  inWorkbench,
+  openFile,
+  openPage,
+  pick,
+  pressInHeader,
+  stage,
+  toEnd,
+} from './ensemble-page';
 import { expect, type Page, test } from './test';
 
 test.use(inWorkbench);
@@ -14,7 +25,7 @@ async function shown(page: Page): Promise<readonly string[]> {
 }
 
 async function sharedLink(page: Page): Promise<string> {
-  await page.getByTestId('open-share').click();
+  await pressInHeader(page, 'open-share');
   const field = page.getByTestId('share-link');
   await expect(field).toHaveValue(/#/);
   const link = await field.inputValue();
@@ -248,7 +259,7 @@ test('changed runs and pairs stay in the list, where the user finds, deletes and
 
 test('the head of the story leads to the link, the embedding code, Export and the projector', async ({ page }) => {
   await openPage(page);
-  await page.getByRole('button', { name: 'Share' }).click();
+  await pressInHeader(page, 'open-share');
   await page.getByTestId('dialog-share').getByRole('checkbox', { name: 'Inspector' }).check();
   await expect(page.getByTestId('share-iframe')).toHaveValue(
     /^<iframe src="http[^"]*\?embed&amp;panels=stage,tape,inspector#scenario=main-job/,

@@ -1,4 +1,4 @@
-import { server } from './ensemble-page';
+import { pressInHeader, server } from './ensemble-page';
 import { serveUnder } from './serve-under';
 import { expect, test } from './test';
 
@@ -16,7 +16,7 @@ test('links from a laptop lead to the public address, and open under its sub-pat
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('/#scenario=cell-b1');
-  await page.getByTestId('open-share').click();
+  await pressInHeader(page, 'open-share');
   await page.getByText('Public address', { exact: true }).click();
   await saveAddress(page, 'pages.test/ensemble');
   await expect(page.getByText('It must begin with https://')).toBeVisible();
@@ -30,7 +30,7 @@ test('links from a laptop lead to the public address, and open under its sub-pat
   const run = await linkIn('share-link');
   await page.goto('/#lesson=figure-8');
   await page.reload();
-  await page.getByTestId('open-share').click();
+  await pressInHeader(page, 'open-share');
   const lesson = await linkIn('share-link');
   await page.goto('/#history');
   await page.getByRole('button', { name: /^Link/ }).click();

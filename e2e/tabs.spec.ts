@@ -20,7 +20,7 @@ test('a tab keeps its acts and saves them once, and Back takes back Start over',
   await expect(running(page)).toHaveCount(4);
   await page.reload();
   await expect(running(page)).toHaveCount(4);
-  await page.getByTestId('start-over').click();
+  await pressInHeader(page, 'start-over');
   await expect(running(page)).toHaveCount(5);
   await page.goBack();
   await expect(running(page)).toHaveCount(4);

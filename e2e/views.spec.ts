@@ -1,4 +1,4 @@
-import { claim, openPage, showView, stepNumber, toEnd } from './ensemble-page';
+import { claim, openPage, pressInHeader, showView, stepNumber, toEnd } from './ensemble-page';
 import { expect, type Locator, type Page, test } from './test';
 
 const shownTab = (page: Page): Locator => page.getByTestId('band').getByRole('tab', { selected: true });
@@ -30,7 +30,7 @@ test('the band goes through the views and the chapters, and a link keeps its vie
   expect(await stepNumber(page)).toBeLessThan(end);
 
   await page.keyboard.press('3');
-  await page.getByTestId('open-share').click();
+  await pressInHeader(page, 'open-share');
   const field = page.getByTestId('share-link');
   await expect(field).toHaveValue(/&view=logs$/);
   const link = await field.inputValue();

@@ -29,6 +29,7 @@ test('in WebKit, another server leads after a crash, and the state chart has its
   await press(end);
   await until(`${said}.includes('S4 leads epoch 2')`);
 
+  await click('[data-testid=open-menu]');
   await click('[data-testid=workbench]');
   await click('[data-process=S4]');
   await click('[data-testid=view-states]');

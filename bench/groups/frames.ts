@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { pressInHeader } from '../../e2e/ensemble-page';
 import { showView } from '../../scripts/show-view';
 import { type ViewName, viewNames } from '../../src/engine/story/view-facts';
 import { atLeast, atMost, detail, type Figure } from '../figures';
@@ -117,7 +118,7 @@ interface Measured {
 
 async function played(pages: Pages, link: string, view: View, seconds: number): Promise<Omit<Measured, 'bare'>> {
   const page = await pages.page(paceFrames, link);
-  if (view === 'Workbench') await page.getByTestId('workbench').click();
+  if (view === 'Workbench') await pressInHeader(page, 'workbench');
   if (!layouts.includes(view)) await showView(page, view);
   // Some views load on demand.
   await page.waitForLoadState('networkidle');

@@ -1,5 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import type { Page } from '@playwright/test';
+import { pressInHeader } from '../../e2e/ensemble-page';
 import { buildEngine } from '../build';
 import { atMost, detail, type Figure } from '../figures';
 import { bytesOfRuns } from '../page/alone';
@@ -37,7 +38,7 @@ export async function playFigures(bench: Bench): Promise<readonly Figure[]> {
 
 /** Plays the run in the Workbench, where it never ends, and pauses it for each measurement. */
 async function played(page: Page, bench: Bench, scale: number): Promise<readonly Look[]> {
-  await page.getByTestId('workbench').click();
+  await pressInHeader(page, 'workbench');
   await page.getByTestId('speed').selectOption(String(speed));
   await wait(bench.isQuick ? warmUpMs.quick : warmUpMs.whole);
   const seen: Look[] = [];

@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { pressInHeader } from '../../e2e/ensemble-page';
 import { sheetNames } from '../../src/engine/kernel/sheet-names';
 import { recorderIn } from './make-calls';
 import { readStorage, sharedLink, untilOpened } from './page';
@@ -50,7 +51,7 @@ async function choosePace(page: Page): Promise<Unseen> {
 async function chooseAddress(page: Page): Promise<Unseen> {
   await page.goto('/');
   await untilOpened(page);
-  await page.getByTestId('open-share').click();
+  await pressInHeader(page, 'open-share');
   await page.getByText('Public address', { exact: true }).click();
   await page.getByTestId('public-address').fill('https://pages.test/ensemble/');
   await page.getByRole('button', { name: 'Save the address' }).click();

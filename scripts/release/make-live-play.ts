@@ -1,5 +1,6 @@
 // Runs that a user makes on the page itself: with the four buttons, with those for the size, in the tree, and with zkCli.
 import type { Page } from '@playwright/test';
+import { showInHeader } from '../../e2e/ensemble-page';
 import { packages } from '../../src/protocols/packages';
 import { savedRunsOn } from './make-stored';
 import { sharedLink } from './page';
@@ -56,9 +57,10 @@ export async function resizeClusters(page: Page): Promise<Links> {
     'two-phase-commit': 'more',
   })) {
     await openTab(page, protocol);
-    const before = await page.getByTestId('size').getAttribute('data-count');
+    const before = await (await showInHeader(page, 'size')).getAttribute('data-count');
     await page.getByTestId(`size-${button}`).click();
     await page.locator(`[data-testid=size]:not([data-count="${before}"])`).waitFor();
+    await page.keyboard.press('Escape');
     await toEnd(page);
     await page.getByTestId('act-split').click();
     await toEnd(page);

@@ -1,6 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
+import { pressInHeader } from '../../e2e/ensemble-page';
 import { contentsOfHtml } from './html-files';
 import { zippedLecture } from './make-pdf-lecture';
 import { compose } from './make-study';
@@ -40,7 +41,7 @@ const offerRun: Offer = async (page) => {
   await page.goto('/#scenario=raft-election');
   await untilOpened(page);
   for (const key of ['End', 'k', 'End']) await page.locator('body').press(key);
-  await page.getByTestId('open-share').click();
+  await pressInHeader(page, 'open-share');
   return {};
 };
 
@@ -48,7 +49,7 @@ const offerLesson: Offer = async (page) => {
   const address = '#lesson=figure-8';
   await page.goto(`/${address}`);
   await page.getByTestId('lesson').waitFor();
-  await page.getByTestId('open-share').click();
+  await pressInHeader(page, 'open-share');
   return { address };
 };
 

@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { pressInHeader } from '../../e2e/ensemble-page';
 import { compose } from './make-study';
 import { readStorage } from './page';
 import type { ScreenSample } from './samples';
@@ -48,11 +49,11 @@ async function writeDraft(page: Page): Promise<void> {
 }
 
 async function writeZooCfg(page: Page): Promise<void> {
-  await page.getByTestId('workbench').click();
+  await pressInHeader(page, 'workbench');
   await (await zooCfgField(page)).fill(zooCfg);
 }
 
 async function changeSettings(page: Page): Promise<void> {
-  for (const button of ['workbench', 'theme', 'language-zh-CN']) await page.getByTestId(button).click();
+  for (const button of ['workbench', 'theme', 'language-zh-CN']) await pressInHeader(page, button);
   await page.locator('html[lang=zh-CN]').waitFor();
 }

@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { pressInHeader } from '../../e2e/ensemble-page';
 import { showView } from '../show-view';
 
 /** Brings a new page into the state that a screenshot shows. */
@@ -49,7 +50,7 @@ export const scenes: Readonly<Record<string, Scene>> = {
   },
   async whiteboard(page) {
     await openAtEnd(page, 'main-job');
-    await page.getByTestId('edit-start').click();
+    await pressInHeader(page, 'edit-start');
     await page.locator('[name=protocol]').selectOption('raft');
     await page.getByTestId('add-servers').dblclick();
     const logs = ['1114455666', '111445566', '1114', '11144556666', '111445566677', '1114444', '11122233333'];
@@ -72,7 +73,7 @@ export const scenes: Readonly<Record<string, Scene>> = {
     await page.setViewportSize({ width: 1280, height: 720 });
     await showElection(page);
     await page.keyboard.press('s');
-    await page.getByTestId('open-share').waitFor({ state: 'hidden' });
+    await page.getByTestId('open-menu').waitFor({ state: 'hidden' });
   },
   async search(page) {
     await openAtEnd(page, 'main-job');

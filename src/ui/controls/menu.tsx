@@ -1,4 +1,4 @@
-import { type JSX, type KeyboardEvent, type ReactNode, useEffectEvent, useLayoutEffect, useRef } from 'react';
+import { type JSX, type KeyboardEvent, type ReactNode, useEffectEvent, useLayoutEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { goalOf } from './menu-keys';
 import { placeMenu } from './menu-place';
@@ -21,6 +21,8 @@ interface MenuProps {
 /** Escape or a click elsewhere closes it. */
 export function Menu({ name, anchor, isAbove = false, coversRun = false, children, close }: MenuProps): JSX.Element {
   const box = useRef<HTMLDivElement>(null);
+  // A new run can move the button of such a menu, but the entries must stay under the pointer.
+  const [firstPlace] = useState(() => (coversRun ? anchor.getBoundingClientRect() : null));
   const onClose = useEffectEvent(close);
   useLayoutEffect(() => {
     if (box.current === null) return;
@@ -38,7 +40,7 @@ export function Menu({ name, anchor, isAbove = false, coversRun = false, childre
     const clear = coversRun ? [] : [...(anchor.closest('.story') ?? document).querySelectorAll(keptClear)];
     const { left, top } = placeMenu(menu.getBoundingClientRect(), {
       window: { width: window.innerWidth, height: window.innerHeight },
-      anchor: anchor.getBoundingClientRect(),
+      anchor: firstPlace ?? anchor.getBoundingClientRect(),
       clear: clear.map((element) => element.getBoundingClientRect()),
       prefersAbove: isAbove,
     });

@@ -8,6 +8,7 @@ import { startOver } from '../../state/page/start-over';
 import { usePageStore, usePair } from '../../state/page/use-page';
 import { usePlayer } from '../../state/player/use-player';
 import { RunLibraryContext, useOpenTab, useTabRuns } from '../hooks/run-library';
+import { useStoryMeasures } from '../layout/use-story';
 
 /** The size and the variant of the cluster, Start over, and Edit the start. */
 export function ClusterFields({ close }: { close(): void }): JSX.Element {
@@ -26,7 +27,7 @@ export function ClusterFields({ close }: { close(): void }): JSX.Element {
   return (
     <div className="cluster-fields">
       <p>{t('story.cluster.note')}</p>
-      {!isPair && <SizingRows />}
+      {!isPair && <SizingRows close={close} />}
       {tab && tab.variants.length > 0 && <Variants tab={tab} close={close} />}
       <div className="menu-row">
         <button type="button" data-testid="start-over" onClick={() => actOnRun(() => startOver(page))}>
@@ -44,19 +45,24 @@ export function ClusterFields({ close }: { close(): void }): JSX.Element {
   );
 }
 
-/** The menu stays open, so that the user can change several of these. */
-function SizingRows(): JSX.Element | null {
+/** The menu stays open for the next change. On a phone it would hide the new cluster, so there only − and + keep it open. */
+function SizingRows({ close }: { close(): void }): JSX.Element | null {
   const t = useWords();
   const page = usePageStore();
   const { open } = use(RunLibraryContext);
   const setup = usePlayer((state) => currentTrace(state).setup);
   const sizing = usePlayer(({ entry }) => entry.sizing);
+  const { kind } = useStoryMeasures();
   if (sizing === undefined) return null;
   const { nonVoters, switches } = sizing;
   const start = (change: ClusterChange): void => void open(page, { kind: 'cluster', change });
+  const choose = (change: ClusterChange): void => {
+    if (kind === 'phone') close();
+    start(change);
+  };
   return (
     <>
-      <Sizes size={sizing.sizeOf(setup)} choose={(count) => start({ count })} />
+      <Sizes size={sizing.sizeOf(setup)} choose={(count) => choose({ count })} stepTo={(count) => start({ count })} />
       {nonVoters && (
         <Row label={t(`story.cluster.${nonVoters.of}`)} className="segments">
           {including([0, 1, 2], nonVoters.countIn(setup)).map((count) => (
@@ -65,7 +71,7 @@ function SizingRows(): JSX.Element | null {
               type="button"
               aria-pressed={count === nonVoters.countIn(setup)}
               data-testid={`${nonVoters.of}-${count}`}
-              onClick={() => count !== nonVoters.countIn(setup) && start({ nonVoters: count })}
+              onClick={() => count !== nonVoters.countIn(setup) && choose({ nonVoters: count })}
             >
               {count || t('story.cluster.none')}
             </button>
@@ -80,7 +86,7 @@ function SizingRows(): JSX.Element | null {
               type="button"
               role="switch"
               aria-checked={isOn(setup)}
-              onClick={() => start({ toggled: key })}
+              onClick={() => choose({ toggled: key })}
             >
               <i aria-hidden="true">{isOn(setup) && '✓'}</i>
               {t(labelId)}
@@ -95,7 +101,13 @@ function SizingRows(): JSX.Element | null {
 const including = (counts: readonly number[], current: number): readonly number[] =>
   [...new Set([...counts, current])].sort((a, b) => a - b);
 
-function Sizes({ size, choose }: { readonly size: ClusterSize; choose(count: number): void }): JSX.Element {
+interface SizesProps {
+  readonly size: ClusterSize;
+  choose(count: number): void;
+  stepTo(count: number): void;
+}
+
+function Sizes({ size, choose, stepTo }: SizesProps): JSX.Element {
   const t = useWords();
   const step = (name: 'fewer' | 'more', sign: string, count: number | null): JSX.Element => {
     const label = t(`story.size.${name}`, { of: size.of });
@@ -106,7 +118,7 @@ function Sizes({ size, choose }: { readonly size: ClusterSize; choose(count: num
         aria-label={label}
         aria-disabled={count === null}
         data-testid={`size-${name}`}
-        onClick={() => count !== null && choose(count)}
+        onClick={() => count !== null && stepTo(count)}
       >
         {sign}
       </button>

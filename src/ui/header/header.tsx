@@ -12,6 +12,7 @@ import { allSections, SectionLink, Sections, useSection } from './sections';
 import { type HeaderTool, ToolButtons, usePreferenceTools } from './tools';
 import { type HeaderRoom, useHeaderRoom } from './use-header-room';
 import './header.css';
+import './header-phone.css';
 
 interface HeaderProps {
   /** The tabs of the section. They begin the page below the header, and scroll away with it. */
@@ -24,15 +25,13 @@ interface HeaderProps {
   readonly link?: ReactNode;
   /** The menus of a run. With them, the header lies in the room that the run's layout leaves free. Otherwise it sticks to the page. */
   readonly run?: ReactNode;
-  /** The screen writes something else over the start of the row. */
-  readonly hidesStart?: boolean;
   /** The screen has a place of its own for notices. */
   readonly hidesNotices?: boolean;
 }
 
 /** The one row above every screen: the protocols, the run or the way to it, the sections, the search and More. */
 export function Header(props: HeaderProps): JSX.Element {
-  const { children, tools = [], menuButtons, link, run, hidesStart, hidesNotices } = props;
+  const { children, tools = [], menuButtons, link, run, hidesNotices } = props;
   const t = useWords();
   const section = useSection();
   const room = useHeaderRoom(Boolean(link));
@@ -45,7 +44,7 @@ export function Header(props: HeaderProps): JSX.Element {
   return (
     <header className={run ? 'header is-above-run' : 'header'}>
       <div className="header-main" data-wide={isWide || undefined} ref={passFocus}>
-        <div className="header-start" inert={hidesStart}>
+        <div className="header-start">
           {link || (!(isPhone && (run || leadsBack)) && <Logo />)}
           {hasTabs && <ProtocolTabs className="tabs protocol-tabs" />}
           {run}

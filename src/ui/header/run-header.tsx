@@ -1,7 +1,6 @@
 import type { JSX } from 'react';
 import { useWords } from '../../engine/i18n/use-words';
 import { usePage, usePair } from '../../state/page/use-page';
-import { useAsked } from '../caption/asking';
 import { useWayBack } from '../hooks/use-way-back';
 import { useStoryMeasures } from '../layout/use-story';
 import { useAddOns } from '../views/add-ons';
@@ -23,7 +22,6 @@ function PlayHeader(): JSX.Element {
   const { isPhone, isWide } = room;
   const isWorkbench = usePage((state) => state.isWorkbench);
   const isPair = usePair((pair) => pair !== null) && !isWorkbench;
-  const isAsking = useAsked() !== null && !isPair && !isWorkbench;
   const tools = useRunTools({ isPhone, isPair });
   const Tools = useAddOns()?.Tools;
   const menus = (
@@ -38,7 +36,6 @@ function PlayHeader(): JSX.Element {
       link={back}
       tools={tools}
       menuButtons={isPhone && !isPair && Tools && <Tools />}
-      hidesStart={isAsking && !isPhone}
       hidesNotices={isWorkbench && !isPhone}
     />
   );

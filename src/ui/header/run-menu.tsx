@@ -3,6 +3,7 @@ import { useWords } from '../../engine/i18n/use-words';
 import { usePlayer } from '../../state/player/use-player';
 import { useProtocolName } from '../caption/protocol-name';
 import type { ButtonKind } from '../controls';
+import { useOpenTab } from '../hooks/run-library';
 import { late } from '../late/late';
 import { MenuButton } from './menu-button';
 import { ProtocolTabs } from './protocol-tabs';
@@ -11,6 +12,9 @@ import type { HeaderRoom } from './use-header-room';
 const RunList = late(async () => (await import('./run-list')).RunList, Fragment);
 const ClusterFields = late(async () => (await import('./cluster-fields')).ClusterFields, Fragment);
 
+/** In characters. The name of the tab stands for a longer one. */
+const longestPhoneName = 12;
+
 interface RunMenuProps {
   readonly room: HeaderRoom;
   /** Each of two runs has its own title. */
@@ -18,9 +22,10 @@ interface RunMenuProps {
 }
 
 /** The title of the run, which opens the list of runs. */
-export function RunMenu({ room: { hasTabs, isWide }, isPair }: RunMenuProps): JSX.Element {
+export function RunMenu({ room: { hasTabs, isWide, isPhone }, isPair }: RunMenuProps): JSX.Element {
   const t = useWords();
   const { name } = useProtocolName();
+  const tab = useOpenTab();
   const ownTitle = usePlayer((state) => state.title);
   const title = isPair ? t('story.runs.choose') : ownTitle || name;
   const menu = (close: () => void): JSX.Element => (
@@ -40,7 +45,7 @@ export function RunMenu({ room: { hasTabs, isWide }, isPair }: RunMenuProps): JS
       menu={menu}
     >
       <strong className="header-name" data-repeated={title.startsWith(name) || undefined}>
-        <span>{name}</span>
+        <span>{isPhone && tab && name.length > longestPhoneName ? tab.name : name}</span>
       </strong>{' '}
       <span className="header-title">{title}</span>
     </MenuButton>

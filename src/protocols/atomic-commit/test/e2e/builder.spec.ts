@@ -1,4 +1,12 @@
-import { command, inWorkbench, notice, openBuilder, openPage, stage } from '../../../../../e2e/ensemble-page';
+import {
+  command,
+  inWorkbench,
+  notice,
+  openBuilder,
+  openPage,
+  pressInHeader,
+  stage,
+} from '../../../../../e2e/ensemble-page';
 import { expect, test } from '../../../../../e2e/test';
 
 test.use(inWorkbench);
@@ -52,7 +60,7 @@ test('a wrong answer shows an error at its field, and the form keeps all answers
   await field.fill(`${text}P2 fial`);
   await expect(dialog.getByTestId('start-remark')).toContainText(/Line \d+, column 4: found “fial”/);
   await field.press('Escape');
-  await page.getByTestId('edit-start').click();
+  await pressInHeader(page, 'edit-start');
   await expect(field).toHaveValue(`${text}P2 fial`);
   await field.fill(`${text}run settled\nP2 fail`);
   await expect(dialog.getByLabel('P2, votes')).toHaveValue('no');

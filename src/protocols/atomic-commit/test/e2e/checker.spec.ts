@@ -1,11 +1,11 @@
 import { violationsIn } from '../../../../../e2e/accessibility';
-import { whenIndexed } from '../../../../../e2e/ensemble-page';
+import { pressInHeader, whenIndexed } from '../../../../../e2e/ensemble-page';
 import { saved } from '../../../../../e2e/export-files';
 import { expect, test } from '../../../../../e2e/test';
 
 test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: 'reduce' }));
 
-const openChecker = (page) => page.getByTestId('open-check').click();
+const openChecker = (page) => pressInHeader(page, 'open-check');
 const chooseProtocol = (page, label) => page.getByTestId('check-protocol').selectOption({ label });
 const lookFor = (page, goal) => page.getByRole('combobox', { name: 'Look for' }).selectOption(goal);
 
@@ -150,7 +150,7 @@ test('the end of a run leads to the checker, and a missing rule is on again in t
   await page.goto('/#scenario=main-book');
   await expect(page.getByTestId('story')).toContainText('Three-phase commit');
   await page.keyboard.press('End');
-  await page.getByRole('button', { name: 'Check every run' }).click();
+  await pressInHeader(page, 'cluster-line');
   await expect(page.getByRole('dialog').getByTestId('check-rule')).toContainText(
     'before it answers. (Skeen’s variant)',
   );

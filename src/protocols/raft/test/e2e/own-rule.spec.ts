@@ -1,5 +1,5 @@
 import { violationsIn } from '../../../../../e2e/accessibility';
-import { openPage } from '../../../../../e2e/ensemble-page';
+import { openPage, pressInHeader } from '../../../../../e2e/ensemble-page';
 import { expect, test } from '../../../../../e2e/test';
 import { drop } from '../../../../../scripts/release/page';
 import { packLecture } from '../../../../features/lecture/model/lecture-link';
@@ -30,7 +30,7 @@ test('a student lets the longer log win, loses an entry, mends the rule and send
   await page.keyboard.press('End');
   await expect(page.getByText(/was committed, but/).first()).toBeVisible();
   await expect(page.getByTestId('over')).toContainText(/In step \d+: Your rule lets S\d vote for S\d\. Raft refuses/);
-  await page.getByTestId('open-share').click();
+  await pressInHeader(page, 'open-share');
   await expect(page.getByTestId('share-link')).toHaveValue(/#/);
   const link = await page.getByTestId('share-link').inputValue();
   await page.keyboard.press('Escape');
@@ -46,13 +46,13 @@ test('a student lets the longer log win, loses an entry, mends the rule and send
   expect(page.workers()).toEqual([]);
   await press(page, 'Run this code');
   await expect(page.getByTestId('rules-off')).toContainText('grantsVote');
-  await page.getByTestId('open-check').click();
+  await pressInHeader(page, 'open-check');
   await expect(page.getByRole('dialog').getByTestId('rules-off')).toContainText('replaces the rule grantsVote');
 });
 
 test('a file, a lecture and a typed start run their code only after a click', async ({ page }) => {
   await openPage(page);
-  await press(page, 'Edit the start');
+  await pressInHeader(page, 'edit-start');
   await page.getByTestId('start-text').click();
   await page.getByTestId('builder-text').fill(scenarioWith(vote('// typed')));
   await press(page, 'Review the code');

@@ -1,4 +1,4 @@
-import { openPage, server } from '../../../../../e2e/ensemble-page';
+import { openPage, pressInHeader, server } from '../../../../../e2e/ensemble-page';
 import { expect, test } from '../../../../../e2e/test';
 
 const figure7 = `log index 1 2 3 4 5 6 7 8 9 10 11 12
@@ -14,7 +14,7 @@ test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
 
 test('a lecturer pastes figure 7, corrects a log, and presents its link', async ({ page }) => {
   await openPage(page);
-  await page.getByRole('button', { name: 'Edit the start' }).click();
+  await pressInHeader(page, 'edit-start');
   await page.locator('[name=protocol]').selectOption('raft');
   await page.evaluate((text) => navigator.clipboard.writeText(text), figure7);
   await page.getByLabel('Log of S1').press('ControlOrMeta+v');
@@ -26,7 +26,7 @@ test('a lecturer pastes figure 7, corrects a log, and presents its link', async 
   await page.getByLabel('One entry in a message').check();
   await page.getByRole('button', { name: 'Done' }).click();
 
-  await page.getByTestId('open-share').click();
+  await pressInHeader(page, 'open-share');
   await expect(page.getByTestId('share-link')).toHaveValue(/#/);
   const link = await page.getByTestId('share-link').inputValue();
   await page.goto('about:blank');
@@ -36,7 +36,7 @@ test('a lecturer pastes figure 7, corrects a log, and presents its link', async 
   await expect(page.getByTestId('story')).toHaveAttribute('data-kind', 'projector');
   await expect(server(page, 'S1')).toHaveAttribute('data-life', 'off');
   await expect(page.getByTestId('view-logs')).toHaveAttribute('aria-selected', 'true');
-  await page.getByTestId('edit-start').click();
+  await pressInHeader(page, 'edit-start');
   await expect(page.getByLabel('Log of S7')).toHaveValue('1 1 1 2 2 2 3 3 3 3 3');
   await expect(page.getByRole('checkbox', { name: 'runs' }).first()).not.toBeChecked();
   await expect(page.getByLabel('One entry in a message')).toBeChecked();
@@ -44,7 +44,7 @@ test('a lecturer pastes figure 7, corrects a log, and presents its link', async 
 
 test('three logs pasted on the first page are a cluster of three', async ({ page }) => {
   await openPage(page);
-  await page.getByRole('button', { name: 'Edit the start' }).click();
+  await pressInHeader(page, 'edit-start');
   for (const protocol of ['zookeeper', 'raft']) {
     await page.locator('[name=protocol]').selectOption(protocol);
     await page.evaluate((text) => navigator.clipboard.writeText(text), 'S1: 2\nS2: 2 3\nS3: 2 4');

@@ -1,6 +1,6 @@
 import { writeFile } from 'node:fs/promises';
 import { violationsIn } from '../../../../../e2e/accessibility';
-import { openFile, openPage, server, showView } from '../../../../../e2e/ensemble-page';
+import { openFile, openPage, pressInHeader, server, showView } from '../../../../../e2e/ensemble-page';
 import { expect, test } from '../../../../../e2e/test';
 
 test.use({ actionTimeout: 30_000 });
@@ -76,7 +76,7 @@ test('a newcomer changes the tree, lets a lock expire, and sends that as a link'
   const keys = await page.evaluate(() => Object.keys(localStorage));
   expect(keys.filter((key) => key.startsWith('ensemble.run:'))).toHaveLength(1);
 
-  await page.getByTestId('open-share').click();
+  await pressInHeader(page, 'open-share');
   await expect(page.getByTestId('share-link')).toHaveValue(/#/);
   const other = await browser.newPage({ reducedMotion: 'reduce' });
   await other.goto(await page.getByTestId('share-link').inputValue());
