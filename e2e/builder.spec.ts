@@ -1,26 +1,30 @@
 import { violationsIn } from './accessibility';
 import { inWorkbench, openBuilder, openPage } from './ensemble-page';
+import { upright } from './phones';
 import { expect, test } from './test';
 
 test.use(inWorkbench);
 
-test('the form of every protocol has no accessibility problem, also on a phone', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  await openPage(page);
-  const dialog = await openBuilder(page);
-  const select = dialog.locator('[name=protocol]');
-  const protocols = await select
-    .locator('option')
-    .evaluateAll((options) => options.map((each) => each.getAttribute('value')));
-  for (const protocol of protocols) {
-    await select.selectOption(protocol);
-    await dialog.locator('details').evaluateAll((groups) => {
-      for (const group of groups) group.setAttribute('open', '');
-    });
-    await dialog.locator('.draft-field input').first().fill('x');
-    expect(await violationsIn(page, { part: '[data-testid=dialog-builder]' }), protocol ?? '').toEqual([]);
-    expect(await dialog.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBeLessThanOrEqual(0);
-  }
+test.describe('on a phone', () => {
+  test.use(upright);
+
+  test('the form of every protocol has no accessibility problem', async ({ page }) => {
+    await openPage(page);
+    const dialog = await openBuilder(page);
+    const select = dialog.locator('[name=protocol]');
+    const protocols = await select
+      .locator('option')
+      .evaluateAll((options) => options.map((each) => each.getAttribute('value')));
+    for (const protocol of protocols) {
+      await select.selectOption(protocol);
+      await dialog.locator('details').evaluateAll((groups) => {
+        for (const group of groups) group.setAttribute('open', '');
+      });
+      await dialog.locator('.draft-field input').first().fill('x');
+      expect(await violationsIn(page, { part: '[data-testid=dialog-builder]' }), protocol ?? '').toEqual([]);
+      expect(await dialog.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBeLessThanOrEqual(0);
+    }
+  });
 });
 
 test('a wrong answer does not move the buttons, and a click outside does not lose it', async ({ page }) => {

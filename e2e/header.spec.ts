@@ -1,4 +1,6 @@
+import { violationsIn } from './accessibility';
 import { claim, openPage, pressInHeader, server, toEnd } from './ensemble-page';
+import { leastSideways, leastUpright, tablet, tallPhone, tapInSight, upright } from './phones';
 import { expect, type Locator, test } from './test';
 
 test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: 'reduce' }));
@@ -6,11 +8,11 @@ test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: 'reduce' }));
 const edgesOf = (parts: Locator): Promise<DOMRect[]> =>
   parts.evaluateAll((all) => all.map((part) => part.getBoundingClientRect().toJSON()));
 
-test('every section has the links, the search, the language and the theme in the same places', async ({ page }) => {
+test('every section has the links and More in the same places', async ({ page }) => {
   await openPage(page);
-  const parts = page.getByTestId(/^(open-(play|teach|picker)|language-zh-CN|theme)$/);
+  const parts = page.getByTestId(/^open-(course|study|teach|menu)$/);
   const inPlay = await edgesOf(parts);
-  expect(inPlay).toHaveLength(5);
+  expect(inPlay).toHaveLength(4);
   for (const [hash, tab] of [
     ['course', 'Lessons'],
     ['practise=all', 'All'],
@@ -27,18 +29,72 @@ test('every section has the links, the search, the language and the theme in the
   }
 });
 
-test('the menu of a phone has what does not fit, and Escape closes only the menu', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
+test.describe('on a phone', () => {
+  test.use(upright);
+
+  test('More has what does not fit, and Escape closes only the menu', async ({ page }) => {
+    await openPage(page);
+    await pressInHeader(page, 'open-export');
+    await page.getByTestId('dialog-export').press('Escape');
+    await expect(page.getByTestId('open-menu')).toBeFocused();
+    await page.goto('/#history');
+    await tapInSight(page.getByTestId('dialog-overview-history').getByTestId('open-menu'));
+    await page.keyboard.press('Escape');
+    await pressInHeader(page, 'language-zh-CN');
+    await expect(page.getByTestId('check-tab-history')).toHaveText('操作历史');
+    await expect(page.getByTestId('check-tab-history')).toBeInViewport({ ratio: 0.9 });
+  });
+});
+
+const wideRow = ['runs', 'cluster', 'course', 'study', 'teach', 'picker', 'export', 'menu'];
+
+for (const [device, ids] of [
+  [leastUpright, ['runs', 'course', 'study', 'picker', 'menu']],
+  [tallPhone, ['runs', 'picker', 'menu']],
+  [leastSideways, wideRow],
+  [tablet, wideRow],
+  [{ viewport: { width: 1024, height: 768 } }, wideRow],
+])
+  test.describe(`at ${device.viewport.width}x${device.viewport.height}`, () => {
+    test.use(device);
+
+    test('the header is one row in both languages', async ({ page }) => {
+      await openPage(page);
+      for (const language of ['zh-CN', 'en']) {
+        await pressInHeader(page, `language-${language}`);
+        await expect(page.locator('html')).toHaveAttribute('lang', language);
+        const [row] = await edgesOf(page.locator('.header-main'));
+        let end = 0;
+        for (const id of ids) {
+          const [{ left, right, bottom, width, height }] = await edgesOf(page.getByTestId(`open-${id}`));
+          expect(left, id).toBeGreaterThan(end - 1);
+          expect(bottom, id).toBeLessThanOrEqual(row.bottom);
+          expect(Math.min(width, height), id).toBeGreaterThanOrEqual(device.hasTouch ? 40 : 24);
+          end = right;
+        }
+        expect(end).toBeLessThanOrEqual(device.viewport.width);
+        const links = await edgesOf(page.locator('.header-sections a:visible'));
+        expect(links.filter(({ top }) => top > row.bottom)).toHaveLength(device === tallPhone ? 5 : 0);
+      }
+    });
+  });
+
+test('the keyboard reaches the entries of each menu', async ({ page }) => {
   await openPage(page);
-  await pressInHeader(page, 'open-export');
-  await page.getByTestId('dialog-export').press('Escape');
-  await expect(page.getByTestId('open-menu')).toBeFocused();
-  await page.goto('/#history');
-  await page.getByTestId('dialog-overview-history').getByTestId('open-menu').click();
-  await page.keyboard.press('Escape');
-  await pressInHeader(page, 'language-zh-CN');
-  await expect(page.getByTestId('check-tab-history')).toHaveText('操作历史');
-  await expect(page.getByTestId('check-tab-history')).toBeInViewport({ ratio: 0.9 });
+  for (const [button, key, entry] of [
+    ['open-runs', 'ArrowDown', 'choose-main-job'],
+    ['open-cluster', 'End', 'edit-start'],
+    ['open-menu', 'k', 'open-key'],
+  ]) {
+    await page.keyboard.press('Escape');
+    await page.getByTestId(button).press('Enter');
+    await page.getByTestId(entry).waitFor();
+    await page.keyboard.press(key);
+    await expect(page.getByTestId(entry)).toBeFocused();
+    expect(await violationsIn(page, { part: '.header' })).toEqual([]);
+  }
+  await page.keyboard.press('Enter');
+  await expect(page.getByTestId('help')).toContainText('Each card is one process');
 });
 
 test('the menu of a card covers no card and no headline', async ({ page }) => {

@@ -142,10 +142,9 @@ test('the phase and the terms of a commit protocol stay readable', async ({ page
     ['Phase 1: CanCommit', 'P: participant'],
   ] as const) {
     await tapInSight(page.getByRole('button', { name: 'Next sentence' }));
-    await expect(page.locator('.header-chapter')).toHaveText(phase);
+    await expect(page.locator('.chapters')).toContainText(phase);
     await pressInHeader(page, 'open-key');
     await expect(page.getByTestId('help')).toContainText(term);
-    expect(await isInside('.header-chapter', '.header-section'), phase).toBe(true);
     expect(await isInside('.help-box > div', '.story-help'), term).toBe(true);
     await page.getByTestId('help').getByRole('button').tap();
   }

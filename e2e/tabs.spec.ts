@@ -1,4 +1,5 @@
-import { openPage, pressInHeader, stage, toEnd } from './ensemble-page';
+import { openPage, pressInHeader, showInHeader, stage, toEnd } from './ensemble-page';
+import { sideways, tapInSight, upright } from './phones';
 import { expect, type Page, test } from './test';
 
 test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: 'reduce' }));
@@ -30,55 +31,98 @@ test('a tab keeps its acts and saves them once, and Back takes back Start over',
   await expect(page.getByTestId('dialog-picker').getByText(/crash S5/)).toHaveCount(1);
 });
 
-test('a phone has the protocols and their variants in the menu of the title', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
+test('the cluster gets an observer, a size and a variant, and other screens lead back to it', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
   await openPage(page);
-  const title = page.getByTestId('open-runs');
-  await title.click();
-  await page.getByTestId('protocol-saga').click();
-  await expect(title).toHaveText('Saga');
-  await page.getByRole('button', { name: 'Views' }).click();
-  await expect(page.getByRole('tabpanel', { name: 'Messages' })).toBeVisible();
-  await page.getByRole('button', { name: 'Views' }).click();
-  await title.click();
-  await page.getByTestId('choose-tcc-confirms').click();
-  await expect(title).toHaveText('TCC');
-  await toEnd(page);
-  await page.getByTestId('act-kill').click();
-  await expect(running(page)).toHaveCount(2);
-  await pressInHeader(page, 'start-over');
-  await expect(running(page)).toHaveCount(3);
-});
-
-test('a phone has two rows of controls, and the size of the cluster and the rest in its menu', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  await openPage(page);
-  await page.getByTestId('act-kill').click();
-  await toEnd(page);
-  await expect(page.getByTestId('next-in-lesson')).not.toHaveText('Lesson 1');
-  const middles = await page
-    .locator('.band :is(button, select), .story-undo')
-    .evaluateAll((all) => all.map((each) => each.getBoundingClientRect()).map(({ y, height }) => y + height / 2));
-  expect(middles.filter((y, i) => middles.findIndex((other) => Math.abs(other - y) < 4) === i)).toHaveLength(2);
-  await page.getByTestId('open-menu').click();
-  await expect(page.getByTestId('menu')).toContainText(/5 servers.*By hand2 branchesAsk meCheck every run/);
-  for (const count of [4, 3]) {
-    await page.getByTestId('size-fewer').click();
-    await expect(page.getByTestId('size')).toHaveText(`${count} servers`);
-  }
-  await expect(page.getByTestId('size-fewer')).toBeDisabled();
-  await page.keyboard.press('Escape');
-  const title = page.locator('.header-title:visible');
-  for (const text of ['4 servers', 'Why five servers']) {
-    await page.goBack();
-    await expect(title).toContainText(text);
-  }
-  await expect(running(page)).toHaveCount(4);
-  await page.setViewportSize({ width: 1280, height: 720 });
-  await page.getByTestId('size-more').click();
+  const title = page.locator('.header-title');
+  await page.getByTestId('add-observer').click();
+  await expect(title).toHaveText('A cluster with 5 servers and 1 observer');
+  await expect(page.locator('[data-token=S6]')).toHaveAttribute('data-in', /^observing/);
+  await expect(page.getByTestId('add-observer')).toHaveCount(0);
+  await page.goBack();
+  await expect(running(page)).toHaveCount(5);
+  const more = await showInHeader(page, 'size-more');
+  const place = await more.boundingBox();
+  await more.click();
   await expect(running(page)).toHaveCount(6);
-  for (const protocol of ['saga', 'zookeeper']) await openTab(page, protocol);
+  await page.getByRole('switch', { name: 'ZAB as in the paper' }).click();
+  await expect(page.getByTestId('variant')).toHaveText('ZAB as in the paper');
+  expect(Math.abs((await more.boundingBox()).x - place.x)).toBeLessThan(5);
+  for (const id of ['open-play', 'protocol-saga', 'protocol-zookeeper', 'protocol-zookeeper']) {
+    await page.getByTestId('open-course').click();
+    await page.getByTestId('course').getByTestId(id).click();
+    await expect(running(page)).toHaveCount(id === 'protocol-saga' ? 3 : 6);
+  }
   await page.reload();
   await expect(running(page)).toHaveCount(6);
-  await expect(title).toContainText('A cluster with 6 servers');
+  await expect(title).toHaveText('A cluster with 6 servers');
 });
+
+test('Edit the start waits for a tab that is still loading', async ({ page }) => {
+  await openPage(page);
+  // Otherwise the menu itself would wait for the texts of Raft.
+  await (await showInHeader(page, 'edit-start')).press('Escape');
+  const texts = new Promise((resolve) => void page.route(/\/raft-en-all-/, resolve));
+  await page.getByTestId('protocol-raft').click();
+  const held = await texts;
+  await pressInHeader(page, 'edit-start');
+  await held.continue();
+  await page.getByTestId('start-settings').click();
+  await expect(page.locator('[name=protocol]')).toHaveValue('raft');
+});
+
+for (const [name, device] of Object.entries({ upright, sideways }))
+  test.describe(`on a phone, ${name}`, () => {
+    test.use(device);
+
+    test('the list has the protocols and the runs of the open one, and Cluster has its variants', async ({ page }) => {
+      await openPage(page);
+      const [title, menu] = [page.getByTestId('open-runs'), page.getByTestId('menu')];
+      await tapInSight(await showInHeader(page, 'protocol-raft'));
+      await expect(menu).toHaveCount(0);
+      await tapInSight(title);
+      const figure = menu.getByRole('button', { name: 'Figure 8: why' });
+      await figure.scrollIntoViewIfNeeded();
+      await expect(page.getByTestId('choose-main-job')).toHaveCount(0);
+      await tapInSight(figure);
+      await expect(title).toContainText('Figure 8');
+      await tapInSight(await showInHeader(page, 'protocol-saga'));
+      await expect(title.locator('strong')).toHaveText('Saga');
+      await tapInSight(await showInHeader(page, 'open-cluster'));
+      await tapInSight(page.getByTestId('choose-tcc-confirms'));
+      await expect(title.locator('strong')).toHaveText('TCC');
+      await toEnd(page);
+      await tapInSight(page.getByTestId('act-kill'));
+      await expect(running(page)).toHaveCount(2);
+      await tapInSight(await showInHeader(page, 'start-over'));
+      await expect(running(page)).toHaveCount(3);
+    });
+
+    test('the controls have two rows, and Cluster and More have the rest', async ({ page }) => {
+      await openPage(page);
+      await tapInSight(page.getByTestId('act-kill'));
+      await toEnd(page);
+      await expect(page.getByTestId('next-in-lesson')).not.toHaveText('Lesson 1');
+      const middles = await page
+        .locator(':is(.band :is(button, select), .story-undo):visible')
+        .evaluateAll((all) => all.map((each) => each.getBoundingClientRect()).map(({ y, height }) => y + height / 2));
+      expect(middles.filter((y, i) => middles.findIndex((other) => Math.abs(other - y) < 4) === i)).toHaveLength(2);
+      await tapInSight(page.getByTestId('open-menu'));
+      await expect(page.getByTestId('menu')).toContainText('ShareWorkbenchKey2 branchesAsk meCheck every run');
+      await tapInSight(page.getByTestId('open-menu'));
+      await expect(page.getByTestId('menu')).toHaveCount(0);
+      for (const count of [4, 3]) {
+        await tapInSight(await showInHeader(page, 'size-fewer'));
+        await expect(page.getByTestId('size')).toHaveAccessibleName(`${count} servers`);
+      }
+      await expect(page.getByTestId('size-fewer')).toBeDisabled();
+      await tapInSight(page.getByTestId('observers-2'));
+      await expect(running(page)).toHaveCount(5);
+      await expect(page.getByTestId('menu')).toHaveCount(0);
+      for (const text of [/3 servers$/, '4 servers', 'Why five servers']) {
+        await page.goBack();
+        await expect(page.locator('.header-title')).toContainText(text);
+      }
+      await expect(running(page)).toHaveCount(4);
+    });
+  });

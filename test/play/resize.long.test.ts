@@ -20,7 +20,10 @@ const variants = [
   'servers: 5',
   'servers: 3, config: {variant: paper}',
   'servers: 5, clients: {A: {servers: S5, start: later, shuffle: off}}',
+  'servers: 3, observers: 2',
+  'servers: 3, observers: 1, clients: 2',
   'servers: 3, clients: 2',
+  'protocol: raft, learners: 2, config: {checkQuorum: on}',
   'protocol: raft, config: {preVote: on}',
   'protocol: paxos, proposers: 2, acceptors: 4, quorums: grid',
   'protocol: paxos, servers: 5, config: {main: S5}',
@@ -55,10 +58,12 @@ it.each(scenarios)('gives $id a healthy cluster of every size, in the same varia
   const kept = (setup) => [
     setup.protocol,
     portrait.variant(setup),
+    sizing.nonVoters?.countIn(setup),
+    sizing.switches?.map(({ isOn }) => isOn(setup)),
     setup.processes.filter(({ kind }) => kind === 'client').map(({ name }) => name),
   ];
   for (let count = 3; count <= 9; count++) {
-    const { id, parts } = resizedCluster(cluster, count);
+    const { id, parts } = resizedCluster(cluster, { count });
     const text = frontMatterText(parts.fields) + [...parts.lines, 'expect request 1 ok'].join('\n');
     const read = readParts({ file: id, parts: sourceOf(id, text).parts }, entries);
     expect(read.problems, text).toBeUndefined();
@@ -70,13 +75,32 @@ it.each(scenarios)('gives $id a healthy cluster of every size, in the same varia
   }
 });
 
+it.each([
+  ['servers: 5', { nonVoters: 1 }, { servers: 5, observers: 1 }],
+  ['servers: 25', { nonVoters: 1 }, { servers: 9, observers: 1 }],
+  ['servers: 3, observers: 2', { nonVoters: 0 }, { servers: 3 }],
+  ['servers: 3, observers: 2', { toggled: 'variant' }, { servers: 3, config: { variant: 'paper' } }],
+  ['servers: 3, config: {variant: paper}', { nonVoters: 2 }, { servers: 3, observers: 2 }],
+  ['protocol: raft, config: {preVote: on}', { toggled: 'preVote' }, { servers: 5 }],
+  [
+    'protocol: raft, learners: 1, config: {preVote: on}',
+    { toggled: 'checkQuorum' },
+    { learners: 1, config: { preVote: 'on', checkQuorum: 'on' } },
+  ],
+])('changes {%s} by %j', (fields, change, expected) => {
+  const read = ({ id, parts }) => readParts({ file: id, parts }, entries).script;
+  const old = read(sourceOf('old', `---\n{${fields}}\n---\n`));
+  const wanted = read(sourceOf('new', frontMatterText({ protocol: old.setup.protocol, ...expected })));
+  expect(read(resizedCluster(old, change)).setup).toEqual(wanted.setup);
+});
+
 it.each([variants[0], variants[2], variants.at(-1)])('can save %s in another size, and start it over', (scenario) => {
   const known = { entries, scenarios };
   const player = createPlayer(known, stillClock(), { scenario });
   player.setState({ isWorkbench: false, isLive: true });
   const [page, state] = [createPage(player), player.getState];
   const now = () => [state().title, state().step, toArray(currentTrace(state()).interventions), playsQuickly(state())];
-  resize(page, 4);
+  resize(page, { count: 4 });
   const begun = now();
   expect(state().title).toMatch(/^A cluster with 4 /);
   expect(playsQuickly(state())).toBe(true);

@@ -1,5 +1,4 @@
 // `scripts/vite-built.mjs` runs this in Node. It reads what is shipped as the command does.
-import { tabFiles } from './tab-files';
 import '../../cli/provide-texts';
 import { parentPort } from 'node:worker_threads';
 import { loadSearchLibrary } from '../../cli/search-library';
@@ -11,6 +10,7 @@ import type { BuiltFiles } from './built-files';
 import { courseFiles } from './course-files';
 import { figureFiles } from './figure-files';
 import { searchFiles } from './search-files';
+import { tabFiles } from './tab-files';
 
 const groups = import.meta.glob<readonly string[]>('../../protocols/*/scenarios/groups.ts', {
   import: 'groups',

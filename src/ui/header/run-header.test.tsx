@@ -20,14 +20,14 @@ const headAt = (width: number, height: number): string =>
     </MeasuresContext>,
   );
 
-it('says in words where the questions are, also on a phone', () => {
+it('names the search, also on a phone', () => {
   page = createPage(playerOf('---\nservers: 3\n---\nrun settled\n'));
-  for (const markup of [headAt(390, 844), headAt(1440, 900)])
-    expect(markup).toMatch(/data-testid="open-picker">Ask or find/);
+  for (const markup of [headAt(390, 664), headAt(1440, 900)])
+    expect(markup).toMatch(/aria-label="Ask or find"[^>]*data-testid="open-picker"/);
 });
 
 it('names the question of the run in every chapter, also on a phone', () => {
   page = createPage(playerOf('---\ntitle: "Why five?"\nservers: 3\n---\nrun settled\ncrash leader\nrun settled\n'));
   currentState(page).toEnd();
-  for (const markup of [headAt(390, 844), headAt(1440, 900)]) expect(markup.match(/>Why five\?</g)).toHaveLength(1);
+  for (const markup of [headAt(390, 664), headAt(1440, 900)]) expect(markup.match(/>Why five\?</g)).toHaveLength(1);
 });
