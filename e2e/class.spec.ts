@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { deflateRawSync } from 'node:zlib';
 import { violationsIn } from './accessibility';
+import { leastSideways, leastUpright, sideways, tapInSight, upright } from './phones';
 import { serveUnder } from './serve-under';
 import { expect, test } from './test';
 
@@ -8,8 +9,8 @@ const slowly = expect.configure({ timeout: 60_000 });
 const secret = 'ABCDEFGHJKMNPQRSTVWX';
 
 /** A page without what browsers offer only over https. */
-async function device(browser, viewport) {
-  const context = await browser.newContext({ viewport, reducedMotion: 'reduce', serviceWorkers: 'block' });
+async function device(browser, screen) {
+  const context = await browser.newContext({ ...screen, reducedMotion: 'reduce', serviceWorkers: 'block' });
   await context.addInitScript(() => {
     for (const name of ['clipboard', 'serviceWorker', 'locks', 'storage']) delete Navigator.prototype[name];
     for (const name of ['subtle', 'randomUUID']) delete Crypto.prototype[name];
@@ -20,15 +21,15 @@ async function device(browser, viewport) {
 
 async function answer(phone, option) {
   await slowly(phone.getByTestId('class-standing')).toHaveAttribute('data-standing', 'none');
-  await phone.getByTestId('class-option').nth(option).click();
+  await tapInSight(phone.getByTestId('class-option').nth(option));
   await slowly(phone.getByTestId('class-standing')).toHaveAttribute('data-standing', 'counted');
 }
 
 test('a clicker gives a lecture to three phones', async ({ browser }) => {
   test.setTimeout(400_000);
   const { address, close } = await serveUnder('/hall-a/');
-  const projector = await device(browser, { width: 1280, height: 720 });
-  const phones = await Promise.all([1, 2, 3].map(() => device(browser, { width: 390, height: 844 })));
+  const projector = await device(browser, { viewport: { width: 1280, height: 720 } });
+  const phones = await Promise.all([upright, leastSideways, leastUpright].map((phone) => device(browser, phone)));
   const [ann, bob, cat] = phones;
   const press = (key) => projector.keyboard.press(key);
   const votes = projector.getByTestId('class-votes');
@@ -51,6 +52,7 @@ test('a clicker gives a lecture to three phones', async ({ browser }) => {
     await press('PageDown');
     for (const phone of phones) await answer(phone, phone === cat ? 1 : 0);
     await slowly(ann.getByTestId('stop-picture')).toBeVisible();
+    for (const phone of phones) await slowly(phone.getByTestId('logs')).toBeInViewport({ ratio: 0.5 });
     await slowly(projector.getByTestId('class-count')).toHaveText('3 of 3 have answered');
     await expect(votes).toHaveCount(0);
     expect(await violationsIn(ann, { part: '.class-phone' })).toEqual([]);
@@ -69,8 +71,7 @@ test('a clicker gives a lecture to three phones', async ({ browser }) => {
     await expect(ann.getByTestId('class-standing')).toContainText(/The answer: \(B\).*You chose: \(A\)/);
     await ann.setViewportSize({ width: 390, height: 500 });
     await ann.evaluate(() => window.scrollTo(0, 0));
-    const verdict = await ann.getByTestId('class-standing').boundingBox();
-    expect(verdict.y + verdict.height).toBeLessThan((await ann.locator('.header-sections').boundingBox()).y + 1);
+    await expect(ann.getByTestId('class-standing')).toBeInViewport({ ratio: 0.98 });
 
     const leader = cat.locator('.card[data-process="S5"]');
     await press('k');
@@ -133,8 +134,8 @@ test('a clicker gives a lecture to three phones', async ({ browser }) => {
 
 test('projector and phone show the premise of a vote, and then the line of its answer', async ({ browser }) => {
   const { address, close } = await serveUnder('/');
-  const projector = await device(browser, { width: 1280, height: 720 });
-  const phone = await device(browser, { width: 390, height: 844 });
+  const projector = await device(browser, { viewport: { width: 1280, height: 720 } });
+  const phone = await device(browser, sideways);
   const lecture = [
     '## predict: Who leads?',
     '~~~stage\nopen {servers: 3}\nrun settled\nfrom here\nask\nanswer 2\n~~~',

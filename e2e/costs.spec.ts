@@ -1,4 +1,5 @@
 import { violationsIn } from './accessibility';
+import { sideways, tallPhone, upright } from './phones';
 import { expect, type Page, test } from './test';
 
 async function openCosts(page: Page): Promise<void> {
@@ -39,8 +40,9 @@ test('the table of costs', async ({ page }) => {
   await test.step('the costs fit on every screen', async () => {
     for (const [width, height] of [
       [1440, 900],
+      [1366, 650],
       [1280, 720],
-      [390, 844],
+      [tallPhone.viewport.width, tallPhone.viewport.height],
     ] as const) {
       await page.setViewportSize({ width, height });
       for (const part of ['h1', '.costs', '.costs-legend'])
@@ -50,11 +52,18 @@ test('the table of costs', async ({ page }) => {
     }
   });
   await test.step('on a phone, the user chooses the number of servers', async () => {
-    await page.setViewportSize({ width: 390, height: 844 });
-    const figure = page.locator('.costs td button').first();
-    const before = (await figure.textContent()) ?? '';
-    await page.getByRole('tab', { name: '7 servers', exact: true }).click();
-    await expect(figure).not.toHaveText(before);
+    for (const [phone, name] of [
+      [upright, '7 servers'],
+      [sideways, '5 servers'],
+    ] as const) {
+      await page.setViewportSize(phone.viewport);
+      const figure = page.locator('.costs td button').first();
+      const before = (await figure.textContent()) ?? '';
+      const tab = page.getByRole('tab', { name, exact: true });
+      for (const part of [tab, figure]) await expect(part).toBeInViewport({ ratio: 0.98 });
+      await tab.click();
+      await expect(figure).not.toHaveText(before);
+    }
   });
   await test.step('a question that is typed over the costs goes to the search', async () => {
     await page.setViewportSize({ width: 1440, height: 900 });

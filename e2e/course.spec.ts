@@ -1,5 +1,6 @@
 import { violationsIn } from './accessibility';
 import { claim, openPage, toEnd } from './ensemble-page';
+import { tallPhone } from './phones';
 import { expect, test } from './test';
 
 // Whatever opens the course loads every protocol.
@@ -12,7 +13,7 @@ test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: 'reduce' }));
 test('on a phone, two taps lead to the lesson on each protocol, and every part has the bar', async ({ page }) => {
   await openPage(page);
   await expect(page.locator('.protocol-tabs button')).toHaveText(['ZooKeeper', 'Raft', 'Paxos', '2PC', '3PC', 'Saga']);
-  await page.setViewportSize({ width: 390, height: 844 });
+  await page.setViewportSize(tallPhone.viewport);
   for (const [part, title] of [
     ['2PC', 'All or nothing'],
     ['3PC', 'Does a third phase help?'],
@@ -32,7 +33,9 @@ test('on a phone, two taps lead to the lesson on each protocol, and every part h
     await expect(page.getByTestId('waiting')).toHaveCount(0, loaded);
     await expect(present).toBeInViewport({ ratio: 0.9 });
     expect((await present.boundingBox())?.y, name).toBeGreaterThan(780);
-    expect(await page.evaluate(() => document.documentElement.scrollWidth), name).toBeLessThanOrEqual(390);
+    expect(await page.evaluate(() => document.documentElement.scrollWidth), name).toBeLessThanOrEqual(
+      tallPhone.viewport.width,
+    );
   }
 });
 

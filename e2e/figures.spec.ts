@@ -1,6 +1,7 @@
+import { sideways, upright } from './phones';
 import { expect, type Page, test } from './test';
 
-test.use({ viewport: { width: 390, height: 844 } });
+test.use(upright);
 
 const pageSize = (page: Page) =>
   page.evaluate('[document.documentElement.scrollWidth, document.documentElement.scrollHeight]');
@@ -44,19 +45,24 @@ test('figures move no text, are all printed, and open their run', async ({ page 
   }
 });
 
-test('an exercise shows its figure with the key points, and not before', async ({ page }) => {
-  await page.goto('/#practise=all');
-  await page.getByTestId('question-who-leads').getByRole('button').first().click();
-  await page.getByTestId('study-skip').click();
-  await expect(page.getByTestId('study-points')).toBeVisible();
-  const figure = page.getByTestId('answer-figure');
-  await expect(figure).toHaveCount(0);
-  await page.getByTestId('study-points').click();
-  await figure.click();
-  await expect(page.getByTestId('study')).toHaveCount(0);
-  await page.goBack();
-  await expect(figure.locator('svg')).toBeVisible();
-});
+for (const [way, phone] of Object.entries({ upright, sideways }))
+  test.describe(way, () => {
+    test.use(phone);
+
+    test('an exercise shows its figure with the key points, and not before', async ({ page }) => {
+      await page.goto('/#practise=all');
+      await page.getByTestId('question-who-leads').getByRole('button').first().click();
+      await page.getByTestId('study-skip').click();
+      await expect(page.getByTestId('study-points')).toBeVisible();
+      const figure = page.getByTestId('answer-figure');
+      await expect(figure).toHaveCount(0);
+      await page.getByTestId('study-points').click();
+      await figure.click();
+      await expect(page.getByTestId('study')).toHaveCount(0);
+      await page.goBack();
+      await expect(figure.locator('svg')).toBeVisible();
+    });
+  });
 
 test('in a low window, all key points fit below a tree of znodes', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 650 });

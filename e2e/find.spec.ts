@@ -1,4 +1,5 @@
 import { openPage, pick, stage, whenIndexed } from './ensemble-page';
+import { sideways, tapInSight, upright } from './phones';
 import { expect, test } from './test';
 
 test.beforeEach(async ({ page }) => {
@@ -53,39 +54,43 @@ test('the search takes every key before it has loaded, and then Enter', async ({
   await expect(page).toHaveTitle(/What if the leader dies/);
 });
 
-test('the search on a phone', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  await page.getByTestId('open-picker').click();
-  await test.step('on a phone, the open search has the focus, so that a space presses none of its buttons', async () => {
-    await expect(page.getByTestId('dialog-picker')).toBeFocused();
-  });
-  await test.step('the answer stands under the question, also on a phone', async () => {
-    await page.getByTestId('find').fill('odd number');
-    await expect(page.getByTestId('scenario-ops-1').getByText('use an odd number')).toBeVisible(whenIndexed);
-  });
-  await test.step('on a phone, the way back from a run leads to the search that found it', async () => {
-    await page.getByTestId('find').fill('leader dies');
-    const later = page.getByTestId('scenario-raft-election');
-    const title = (await later.locator('.find-text').textContent()) ?? '';
-    await later.click();
-    await expect(page.getByTestId('dialog-picker')).toHaveCount(0);
-    // After a tap, a phone keeps the button in its hover state.
-    await page.getByTestId('open-picker').hover();
-    const colours = await page.getByTestId('open-picker').evaluate((button) => {
-      const { color, backgroundColor } = getComputedStyle(button);
-      return [color, backgroundColor];
+for (const [way, phone] of Object.entries({ upright, sideways }))
+  test.describe(way, () => {
+    test.use(phone);
+
+    test('the search on a phone', async ({ page }) => {
+      await tapInSight(page.getByTestId('open-picker'));
+      await test.step('on a phone, the open search has the focus, so that a space presses none of its buttons', async () => {
+        await expect(page.getByTestId('dialog-picker')).toBeFocused();
+      });
+      await test.step('the answer stands under the question, also on a phone', async () => {
+        await page.getByTestId('find').fill('odd number');
+        await expect(page.getByTestId('scenario-ops-1').getByText('use an odd number')).toBeVisible(whenIndexed);
+      });
+      await test.step('on a phone, the way back from a run leads to the search that found it', async () => {
+        await page.getByTestId('find').fill('leader dies');
+        const later = page.getByTestId('scenario-raft-election');
+        const title = (await later.locator('.find-text').textContent()) ?? '';
+        await later.click();
+        await expect(page.getByTestId('dialog-picker')).toHaveCount(0);
+        // After a tap, a phone keeps the button in its hover state.
+        await page.getByTestId('open-picker').hover();
+        const colours = await page.getByTestId('open-picker').evaluate((button) => {
+          const { color, backgroundColor } = getComputedStyle(button);
+          return [color, backgroundColor];
+        });
+        expect(new Set(colours).size).toBe(2);
+        await page.getByTestId('open-picker').click();
+        await expect(page.getByTestId('find')).toHaveValue('leader dies');
+        await expect(page.getByRole('listbox').getByRole('option', { selected: true })).toContainText(title);
+        await expect(page.getByRole('listbox').getByRole('option', { selected: true })).toBeInViewport({ ratio: 1 });
+        // The first tap selects the last search, so that two questions do not mix.
+        await page.getByTestId('find').click();
+        await page.keyboard.type('zxid');
+        await expect(page.getByTestId('find')).toHaveValue('zxid');
+      });
     });
-    expect(new Set(colours).size).toBe(2);
-    await page.getByTestId('open-picker').click();
-    await expect(page.getByTestId('find')).toHaveValue('leader dies');
-    await expect(page.getByRole('listbox').getByRole('option', { selected: true })).toContainText(title);
-    await expect(page.getByRole('listbox').getByRole('option', { selected: true })).toBeInViewport({ ratio: 1 });
-    // The first tap selects the last search, so that two questions do not mix.
-    await page.getByTestId('find').click();
-    await page.keyboard.type('zxid');
-    await expect(page.getByTestId('find')).toHaveValue('zxid');
   });
-});
 
 test('the search finds a background page, and loads its index only when it opens', async ({ page }) => {
   const indexes = (): Promise<number> =>

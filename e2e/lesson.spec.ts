@@ -1,5 +1,6 @@
 import { violationsIn } from './accessibility';
 import { server } from './ensemble-page';
+import { tapInSight, upright } from './phones';
 import { expect, test } from './test';
 
 const headline = (page) => page.getByTestId('stop-headline');
@@ -88,44 +89,45 @@ test('the text after a task waits until the reader has reached its goal', async 
   await expect(next).toHaveCount(1, { timeout: 60_000 });
 });
 
-test('a phone prints and presents a lesson from its menu', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  await page.addInitScript(() => Object.assign(window, { print: () => undefined }));
-  await page.goto('/#lesson=figure-8');
-  await expect(page.locator('.lesson-tools')).toHaveText('Key points', { timeout: 60_000 });
-  await page.getByTestId('open-menu').click();
-  await page.getByTestId('lesson-print-answers').click();
-  await expect(page.getByTestId('lesson-printed')).toContainText('The run answers (B).', { timeout: 60_000 });
-  await page.getByTestId('open-menu').click();
-  await page.getByTestId('lesson-present').click();
-  await expect(page.getByTestId('slide')).toBeVisible();
-});
+test.describe(() => {
+  test.use(upright);
 
-test('on a phone, an open question stays below the picture at the end of the page', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  await page.goto('/#lesson=tcc-and-sagas');
-  const picture = page.getByTestId('stop-picture');
-  await expect(picture).toBeVisible({ timeout: 60_000 });
-  await page.evaluate(() => window.scrollTo(0, document.documentElement.scrollHeight));
-  const option = await page.locator('[aria-current] .lesson-option').first().boundingBox();
-  expect(option.y).toBeGreaterThan(await picture.evaluate((element) => element.getBoundingClientRect().bottom));
-});
+  test('a phone prints and presents a lesson from its menu', async ({ page }) => {
+    await page.addInitScript(() => Object.assign(window, { print: () => undefined }));
+    await page.goto('/#lesson=figure-8');
+    await expect(page.locator('.lesson-tools')).toHaveText('Key points', { timeout: 60_000 });
+    await tapInSight(page.getByTestId('open-menu'));
+    await page.getByTestId('lesson-print-answers').click();
+    await expect(page.getByTestId('lesson-printed')).toContainText('The run answers (B).', { timeout: 60_000 });
+    await tapInSight(page.getByTestId('open-menu'));
+    await page.getByTestId('lesson-present').click();
+    await expect(page.getByTestId('slide')).toBeVisible();
+  });
 
-test('on a phone, the picture keeps its height from stop to stop, and does not cover the text', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  await page.goto('/#lesson=electing-a-leader');
-  const picture = page.getByTestId('stop-picture');
-  const edge = () => picture.evaluate((element) => element.getBoundingClientRect().bottom);
-  const textTop = () => page.locator('.lesson-text').evaluate((text) => text.getBoundingClientRect().top + scrollY);
-  await expect(picture).toHaveAttribute('data-picture', 'cards', { timeout: 60_000 });
-  const [first, top] = [await edge(), await textTop()];
-  expect(Math.abs(top - first)).toBeLessThan(16);
+  test('on a phone, an open question stays below the picture at the end of the page', async ({ page }) => {
+    await page.goto('/#lesson=tcc-and-sagas');
+    const picture = page.getByTestId('stop-picture');
+    await expect(picture).toBeVisible({ timeout: 60_000 });
+    await page.evaluate(() => window.scrollTo(0, document.documentElement.scrollHeight));
+    const option = await page.locator('[aria-current] .lesson-option').first().boundingBox();
+    expect(option.y).toBeGreaterThan(await picture.evaluate((element) => element.getBoundingClientRect().bottom));
+  });
 
-  await scrollTo(page, 3);
-  await expect(picture).toHaveAttribute('data-picture', 'states');
-  expect(await edge()).toBeCloseTo(first, 0);
-  expect(await textTop()).toBeCloseTo(top, 0);
-  expect((await page.locator('[data-stop="3"]').boundingBox()).y).toBeGreaterThan(await edge());
+  test('on a phone, the picture keeps its height from stop to stop, and does not cover the text', async ({ page }) => {
+    await page.goto('/#lesson=electing-a-leader');
+    const picture = page.getByTestId('stop-picture');
+    const edge = () => picture.evaluate((element) => element.getBoundingClientRect().bottom);
+    const textTop = () => page.locator('.lesson-text').evaluate((text) => text.getBoundingClientRect().top + scrollY);
+    await expect(picture).toHaveAttribute('data-picture', 'cards', { timeout: 60_000 });
+    const [first, top] = [await edge(), await textTop()];
+    expect(Math.abs(top - first)).toBeLessThan(16);
+
+    await scrollTo(page, 3);
+    await expect(picture).toHaveAttribute('data-picture', 'states');
+    expect(await edge()).toBeCloseTo(first, 0);
+    expect(await textTop()).toBeCloseTo(top, 0);
+    expect((await page.locator('[data-stop="3"]').boundingBox()).y).toBeGreaterThan(await edge());
+  });
 });
 
 test('a talk keeps early presses, completes a stop before it goes on, and keeps an act', async ({ page }) => {

@@ -1,4 +1,5 @@
 import { beyondFirst, firstVisit, wishes, withPoll, withRelay } from '../bench/page/first-visit';
+import { tapInSight, upright } from './phones';
 import { expect, test } from './test';
 
 /** The packages whose texts a visit has loaded. The first download has ZooKeeper. */
@@ -34,11 +35,11 @@ test('a phone can vote with the first download and 120 kB more', ({ browser }) =
       expect([protocolsIn(vote), textsIn(vote)]).toEqual([['zookeeper'], []]);
       expect(kilobytesMore(vote)).toBeLessThan(120);
 
-      const phone = await browser.newPage({ viewport: { width: 390, height: 844 }, serviceWorkers: 'block' });
+      const phone = await browser.newPage({ ...upright, serviceWorkers: 'block' });
       const pictures = new Promise((resolve) => void phone.route(/\/phone-pictures-/, resolve));
       await phone.goto(address + hash);
       const option = phone.getByTestId('class-option').first();
-      await option.click();
+      await tapInSight(option);
       await phone.locator('[data-standing=counted]').waitFor();
       const before = await option.boundingBox();
       await (await pictures).continue();

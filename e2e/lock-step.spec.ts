@@ -1,6 +1,7 @@
 import { violationsIn } from './accessibility';
 import { openPage, pick } from './ensemble-page';
 import { openPair, processIn, run, timeIn } from './pair-page';
+import { sideways, upright } from './phones';
 import { expect, test } from './test';
 
 test('two branches of a run survive a reload and fit into a link', async ({ page, context }) => {
@@ -50,7 +51,7 @@ test('the dialog and both runs have no accessibility problem, and fit on a phone
   await expect(page.getByTestId('dialog-beside')).toHaveCount(0);
   await openPair(page, 'rec-3-lost');
   expect(await violationsIn(page, { part: '[data-testid=pair]' })).toEqual([]);
-  await page.setViewportSize({ width: 390, height: 844 });
+  await page.setViewportSize(upright.viewport);
   expect(await violationsIn(page, { part: '[data-testid=pair]' })).toEqual([]);
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390);
   const [play, end] = await Promise.all(
@@ -66,6 +67,11 @@ test('the dialog and both runs have no accessibility problem, and fit on a phone
   const before = await places();
   await page.keyboard.press('Home');
   expect(await places()).toEqual(before);
+  for (const { viewport } of [upright, sideways]) {
+    await page.setViewportSize(viewport);
+    for (const part of await page.locator('.short-says, .short-time, .time-buttons').all())
+      await expect(part).toBeInViewport({ ratio: 0.98 });
+  }
 });
 
 test('a speaker compares two runs, ends only the comparison, and compares a change with the original run', async ({

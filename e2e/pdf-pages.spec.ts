@@ -4,6 +4,7 @@ import { createPageServer } from '../src/cli/page-server';
 import { attachRelay } from '../src/features/class/relay/relay';
 import { colourOfPage, samplePdf } from '../src/features/course/ui/pdf/pdf-fixture';
 import { violationsIn } from './accessibility';
+import { upright } from './phones';
 import { expect as quickly, test } from './test';
 
 const expect = quickly.configure({ timeout: 40_000 });
@@ -91,7 +92,7 @@ test('the pages of a PDF reach the projector, the notes and the handout, also of
       await page.getByTestId('lesson-print-answers').click();
       await expect.poll(() => page.evaluate(() => window.printedWidths)).toEqual(Array(7).fill(1600));
       await page.getByTestId('lesson-present').click();
-      const phone = await browser.newPage({ viewport: { width: 390, height: 844 }, serviceWorkers: 'block' });
+      const phone = await browser.newPage({ ...upright, serviceWorkers: 'block' });
       phone.on('request', (request) => request.url().includes('pdfjs-dist') && errors.push(request.url()));
       await phone.goto(await page.getByTestId('qr-code').getAttribute('data-link'));
       await page.keyboard.press('PageDown');

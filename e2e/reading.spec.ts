@@ -1,6 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { violationsIn } from './accessibility';
 import { command, inWorkbench, openPage, pick, pressInHeader, stage, toEnd } from './ensemble-page';
+import { sideways, upright } from './phones';
 import { expect, type Page, test } from './test';
 
 test.use(inWorkbench);
@@ -129,7 +130,7 @@ test('everything fits on screens of all sizes', async ({ page }) => {
     [834, 1112],
     [800, 600],
     [768, 1024],
-    [390, 844],
+    ...[upright, sideways].map(({ viewport }) => [viewport.width, viewport.height]),
   ] as const) {
     await page.setViewportSize({ width, height });
     const wide = await page.evaluate(() => document.documentElement.scrollWidth);

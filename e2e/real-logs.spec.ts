@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { violationsIn } from './accessibility';
+import { sideways, upright } from './phones';
 import { expect, type Page, test } from './test';
 
 const folder = 'test/real-logs/testdata';
@@ -121,15 +122,19 @@ test('the lesson about a dead leader ends with recorded logs', async ({ page }) 
   await expect(offer).toBeAttached();
 });
 
-test('the buttons of the history fit on a phone', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  await open(page, '/#logs');
-  await page.getByRole('button', { name: 'Show an example' }).click();
-  for (const name of ['Previous sentence', 'Continue in the simulator']) {
-    const button = page.getByTestId('history').getByRole('button', { name });
-    await button.evaluate((element) => element.scrollIntoView({ block: 'center', inline: 'nearest' }));
-    await expect(button).toBeInViewport({ ratio: 0.99 });
-    const [own, sentence] = await Promise.all([button, page.getByTestId('real-now')].map((it) => it.boundingBox()));
-    expect(own.y).toBeLessThan(sentence.y);
-  }
-});
+for (const [way, phone] of Object.entries({ upright, sideways }))
+  test.describe(way, () => {
+    test.use(phone);
+
+    test('the buttons of the history fit on a phone', async ({ page }) => {
+      await open(page, '/#logs');
+      await page.getByRole('button', { name: 'Show an example' }).click();
+      for (const name of ['Previous sentence', 'Continue in the simulator']) {
+        const button = page.getByTestId('history').getByRole('button', { name });
+        await button.evaluate((element) => element.scrollIntoView({ block: 'center', inline: 'nearest' }));
+        await expect(button).toBeInViewport({ ratio: 0.99 });
+        const [own, sentence] = await Promise.all([button, page.getByTestId('real-now')].map((it) => it.boundingBox()));
+        expect(own.y).toBeLessThan(sentence.y);
+      }
+    });
+  });

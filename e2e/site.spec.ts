@@ -1,4 +1,5 @@
 import { pressInHeader, server } from './ensemble-page';
+import { upright } from './phones';
 import { serveUnder } from './serve-under';
 import { expect, test } from './test';
 
@@ -38,7 +39,7 @@ test('links from a laptop lead to the public address, and open under its sub-pat
 
   const { address, close } = await serveUnder('/ensemble/');
   const phone = await browser.newPage({
-    viewport: { width: 390, height: 844 },
+    ...upright,
     reducedMotion: 'reduce',
     serviceWorkers: 'allow',
   });

@@ -3,6 +3,7 @@ import type { Assignment } from '../src/features/practice/model/assignment';
 import { linkTo } from '../src/features/practice/model/assignment-link';
 import { violationsIn } from './accessibility';
 import { claim, leaders, openHomework, openPage, server, stepNumber, toEnd } from './ensemble-page';
+import { sideways, tapInSight, upright } from './phones';
 import { expect, type Page, test } from './test';
 
 const headline = (page: Page) => page.getByTestId('study-claim');
@@ -12,59 +13,63 @@ async function saved(page: Page, button: string): Promise<string> {
   return download.path();
 }
 
-test('on a phone, a wrong answer becomes a run, and the progress survives a reload and moves in a file', async ({
-  page,
-}) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  // Seed 1 of the first question.
-  await page.addInitScript(() => Object.assign(Math, { random: () => 1.5e-6 }));
-  await page.goto('/#study');
-  await page.getByTestId('question-who-leads').getByRole('button').first().click();
-  await expect(headline(page)).toHaveText('S5 has died. Who will lead?');
-  // No key gets past the question.
-  const asked = await stepNumber(page);
-  for (const key of ['ArrowRight', 'End', 'ArrowRight', 'k']) await page.keyboard.press(key);
-  expect([await stepNumber(page), await leaders(page).count(), new URL(page.url()).hash]).toEqual([
-    asked,
-    0,
-    '#round=practice',
-  ]);
-  expect(await violationsIn(page)).toEqual([]);
-  await server(page, 'S4').click();
-  await page.getByRole('button', { name: /Largest live id/ }).click();
-  await expect(headline(page)).toHaveText('Not S4. S3 leads.');
-  await expect(page.getByTestId('study-two')).toContainText(
-    /By your rule.*was committed, but S4 was elected without it/,
-  );
-  await page.getByTestId('study-turn').click();
-  await expect(headline(page)).toHaveText('S5 has died. Who will lead?');
-  await expect(leaders(page)).toHaveCount(0);
-  await expect(page.getByText('Your answer: S4')).toBeVisible();
-  await page.getByTestId('study-turn').click();
-  await page.getByTestId('study-points').click();
-  await page.getByRole('checkbox').nth(1).check();
-  await page.reload();
-  await expect(page.getByRole('checkbox')).toHaveCount(4);
-  await expect(page.getByRole('checkbox').nth(1)).toBeChecked();
-  expect(await violationsIn(page)).toEqual([]);
-  await page.getByRole('button', { name: 'To the question sheet' }).click();
-  const entry = page.getByTestId('question-who-leads');
-  await expect(entry).toContainText(/nowseen/);
-  expect(await violationsIn(page)).toEqual([]);
-  // A browser under test does not grant persistent storage.
-  await expect(page.getByTestId('study-eviction')).toContainText('seven days');
-  const file = await saved(page, 'study-save');
-  await page.evaluate(() => localStorage.clear());
-  await page.reload();
-  await expect(entry).toContainText('not seen');
-  await page.getByTestId('study-open').setInputFiles(file);
-  await entry.getByRole('button', { name: 'Wrong. Open this run.' }).click();
-  await toEnd(page);
-  await expect(leaders(page)).toHaveAttribute('data-process', 'S3');
-  await page.goBack();
-  await expect(entry).toHaveAttribute('data-mark', 'understood');
-});
+for (const [way, phone] of Object.entries({ upright, sideways }))
+  test.describe(way, () => {
+    test.use(phone);
+
+    test('on a phone, a wrong answer becomes a run, and the progress survives a reload and moves in a file', async ({
+      page,
+    }) => {
+      await page.emulateMedia({ reducedMotion: 'reduce' });
+      // Seed 1 of the first question.
+      await page.addInitScript(() => Object.assign(Math, { random: () => 1.5e-6 }));
+      await page.goto('/#study');
+      await page.getByTestId('question-who-leads').getByRole('button').first().click();
+      await expect(headline(page)).toHaveText('S5 has died. Who will lead?');
+      // No key gets past the question.
+      const asked = await stepNumber(page);
+      for (const key of ['ArrowRight', 'End', 'ArrowRight', 'k']) await page.keyboard.press(key);
+      expect([await stepNumber(page), await leaders(page).count(), new URL(page.url()).hash]).toEqual([
+        asked,
+        0,
+        '#round=practice',
+      ]);
+      expect(await violationsIn(page)).toEqual([]);
+      await tapInSight(server(page, 'S4'));
+      await tapInSight(page.getByRole('button', { name: /Largest live id/ }));
+      await expect(headline(page)).toHaveText('Not S4. S3 leads.');
+      await expect(page.getByTestId('study-two')).toContainText(
+        /By your rule.*was committed, but S4 was elected without it/,
+      );
+      await page.getByTestId('study-turn').click();
+      await expect(headline(page)).toHaveText('S5 has died. Who will lead?');
+      await expect(leaders(page)).toHaveCount(0);
+      await expect(page.getByText('Your answer: S4')).toBeVisible();
+      await page.getByTestId('study-turn').click();
+      await page.getByTestId('study-points').click();
+      await page.getByRole('checkbox').nth(1).check();
+      await page.reload();
+      await expect(page.getByRole('checkbox')).toHaveCount(4);
+      await expect(page.getByRole('checkbox').nth(1)).toBeChecked();
+      expect(await violationsIn(page)).toEqual([]);
+      await page.getByRole('button', { name: 'To the question sheet' }).click();
+      const entry = page.getByTestId('question-who-leads');
+      await expect(entry).toContainText(/nowseen/);
+      expect(await violationsIn(page)).toEqual([]);
+      // A browser under test does not grant persistent storage.
+      await expect(page.getByTestId('study-eviction')).toContainText('seven days');
+      const file = await saved(page, 'study-save');
+      await page.evaluate(() => localStorage.clear());
+      await page.reload();
+      await expect(entry).toContainText('not seen');
+      await page.getByTestId('study-open').setInputFiles(file);
+      await entry.getByRole('button', { name: 'Wrong. Open this run.' }).click();
+      await toEnd(page);
+      await expect(leaders(page)).toHaveAttribute('data-process', 'S3');
+      await page.goBack();
+      await expect(entry).toHaveAttribute('data-mark', 'understood');
+    });
+  });
 
 test('a newcomer begins with the most frequent question, and gets its follow-up', async ({ page }) => {
   await page.goto('/#study');
@@ -169,15 +174,18 @@ test('only a task that does not name the edition of today loads the archive of q
   expect(loaded).toHaveLength(1);
 });
 
-test('on a phone, the sender of a message does not cover the sign of a cut', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  const tasks = [{ id: 'write-on-wrong-side/217303' }];
-  await page.goto(await linkTo({ format: 'ensemble-assignment', title: 'Cut', tasks }, '/'));
-  await page.getByTestId('study-student').fill('Ann');
-  await page.getByTestId('study-begin').click();
-  const sender = await page.locator('.study-arrival').boundingBox();
-  const sign = await page.locator('.sky-held text').boundingBox();
-  expect(sender?.y).toBeGreaterThanOrEqual((sign?.y ?? 0) + (sign?.height ?? 999));
+test.describe(() => {
+  test.use(upright);
+
+  test('on a phone, the sender of a message does not cover the sign of a cut', async ({ page }) => {
+    const tasks = [{ id: 'write-on-wrong-side/217303' }];
+    await page.goto(await linkTo({ format: 'ensemble-assignment', title: 'Cut', tasks }, '/'));
+    await page.getByTestId('study-student').fill('Ann');
+    await page.getByTestId('study-begin').click();
+    const sender = await page.locator('.study-arrival').boundingBox();
+    const sign = await page.locator('.sky-held text').boundingBox();
+    expect(sender?.y).toBeGreaterThanOrEqual((sign?.y ?? 0) + (sign?.height ?? 999));
+  });
 });
 
 test('a right prediction counts only with its key points', async ({ page }) => {

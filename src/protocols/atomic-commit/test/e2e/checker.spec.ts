@@ -1,6 +1,7 @@
 import { violationsIn } from '../../../../../e2e/accessibility';
 import { pressInHeader, whenIndexed } from '../../../../../e2e/ensemble-page';
 import { saved } from '../../../../../e2e/export-files';
+import { upright } from '../../../../../e2e/phones';
 import { expect, test } from '../../../../../e2e/test';
 
 test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: 'reduce' }));
@@ -50,7 +51,7 @@ test('a rule that was just turned off shows its counterexample next to the rule 
   await expect(page.getByTestId('verdict')).toHaveText('Only run 1 has gone wrong.');
   await expect(page.getByTestId('claim').last()).toHaveText('With the rule, this is safe.');
   await expect(page.getByTestId('pair-rule').getByRole('listitem').first()).toHaveText('lower half: disk');
-  await page.setViewportSize({ width: 390, height: 844 });
+  await page.setViewportSize(upright.viewport);
   await expect(page.locator('[data-short] [data-process=P3]').last()).toBeInViewport({ ratio: 0.9999 });
   await page.setViewportSize({ width: 1440, height: 900 });
   await page.goBack();
@@ -290,7 +291,7 @@ test('a phone folds the numbers, and Back returns to the row of a rule', async (
   const button = (name: string) => page.getByRole('button', { name, exact: true });
   await openChecker(page);
   await button('Rules').click();
-  await page.setViewportSize({ width: 390, height: 844 });
+  await page.setViewportSize(upright.viewport);
   const row = page.getByTestId('rule-remembers-answers');
   await row.getByRole('button').click();
   await expect(page.locator('[data-line="missing"]')).toContainText('executes the command again', { timeout: 60_000 });

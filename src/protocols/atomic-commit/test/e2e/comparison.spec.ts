@@ -1,5 +1,6 @@
 import { violationsIn } from '../../../../../e2e/accessibility';
 import { whenIndexed } from '../../../../../e2e/ensemble-page';
+import { sideways, tallPhone, tapInSight, upright } from '../../../../../e2e/phones';
 import { expect, type Locator, type Page, test } from '../../../../../e2e/test';
 
 test.beforeEach(async ({ page }) => {
@@ -77,11 +78,7 @@ test('a button returns from a run to the comparison, and the search opens it ane
 });
 
 const screens = ['en-US', 'zh-CN'].flatMap((locale) =>
-  [
-    { width: 1280, height: 720 },
-    { width: 1440, height: 900 },
-    { width: 390, height: 844 },
-  ].map((size) => ({ locale, ...size })),
+  [{ width: 1280, height: 720 }, { width: 1440, height: 900 }, tallPhone.viewport].map((size) => ({ locale, ...size })),
 );
 
 for (const { locale, width, height } of screens)
@@ -136,11 +133,11 @@ async function tooLong(cover: Element): Promise<readonly string[]> {
   return found;
 }
 
-for (const height of [844, 640])
-  test(`on a phone of height ${height}, the fields stay in their place when another one is chosen`, async ({
+for (const { viewport } of [upright, sideways])
+  test(`on a phone of height ${viewport.height}, the fields stay in their place when another one is chosen`, async ({
     page,
   }) => {
-    await page.setViewportSize({ width: 390, height });
+    await page.setViewportSize(viewport);
     await page.keyboard.press('/');
     await page.getByTestId('find-overview-commit').click();
     await expect(fields(page, 'skeen')).toBeInViewport({ ratio: 1 });
@@ -154,32 +151,36 @@ for (const height of [844, 640])
     expect(places.size).toBe(1);
   });
 
-test('the comparison on a phone', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  await page.keyboard.press('/');
-  await page.getByTestId('find-overview-commit').click();
-  await test.step('on a phone, two buttons that a thumb can hit go through the moments', async () => {
-    for (const [name, claim] of [
-      ['Later', 'to two of three'],
-      ['Earlier', 'to one of three'],
-    ] as const) {
-      const button = dialog(page).getByRole('button', { name });
-      expect((await button.boundingBox())?.height).toBeGreaterThanOrEqual(44);
-      await button.click();
-      await expect(dialog(page).getByTestId('fault')).toContainText(claim);
-    }
+for (const [way, phone] of Object.entries({ upright, sideways }))
+  test.describe(way, () => {
+    test.use(phone);
+
+    test('the comparison on a phone', async ({ page }) => {
+      await page.keyboard.press('/');
+      await page.getByTestId('find-overview-commit').click();
+      await test.step('on a phone, two buttons that a thumb can hit go through the moments', async () => {
+        for (const [name, claim] of [
+          ['Later', 'to two of three'],
+          ['Earlier', 'to one of three'],
+        ] as const) {
+          const button = dialog(page).getByRole('button', { name });
+          expect((await button.boundingBox())?.height).toBeGreaterThanOrEqual(44);
+          await tapInSight(button);
+          await expect(dialog(page).getByTestId('fault')).toContainText(claim);
+        }
+      });
+      await test.step('on a phone, the fields, the repair and each decision have a name, and no icon is cut', async () => {
+        await expect(fields(page, 'skeen').getByText('PreCommit', { exact: true })).toBeInViewport();
+        await expect(result(page, 'skeen').locator('.compare-repair')).toBeVisible();
+        const lock = result(page, 'alone').locator('.is-locked').first();
+        const [span, icon] = [await lock.boundingBox(), await lock.locator('svg').boundingBox()];
+        expect((icon?.x ?? 0) + (icon?.width ?? 0)).toBeLessThan((span?.x ?? 0) + (span?.width ?? 0) - 1);
+        // These participants abort only just before the end.
+        await fields(page, 'alone').getByRole('radio', { name: 'C asks all three' }).check({ force: true });
+        await expect(result(page, 'alone').locator('.is-abort > span:not(.visually-hidden)')).toHaveCount(3);
+      });
+    });
   });
-  await test.step('on a phone, the fields, the repair and each decision have a name, and no icon is cut', async () => {
-    await expect(fields(page, 'skeen').getByText('PreCommit', { exact: true })).toBeInViewport();
-    await expect(result(page, 'skeen').locator('.compare-repair')).toBeVisible();
-    const lock = result(page, 'alone').locator('.is-locked').first();
-    const [span, icon] = [await lock.boundingBox(), await lock.locator('svg').boundingBox()];
-    expect((icon?.x ?? 0) + (icon?.width ?? 0)).toBeLessThan((span?.x ?? 0) + (span?.width ?? 0) - 1);
-    // These participants abort only just before the end.
-    await fields(page, 'alone').getByRole('radio', { name: 'C asks all three' }).check({ force: true });
-    await expect(result(page, 'alone').locator('.is-abort > span:not(.visually-hidden)')).toHaveCount(3);
-  });
-});
 
 test('the notes of the speaker show both results', async ({ page }) => {
   await page.keyboard.press('s');
