@@ -17,7 +17,8 @@ export function pageStyles() {
       loading = undefined;
     },
     transform: {
-      filter: { id: /\/src\/.*\.css$/ },
+      // A sheet that is imported with `?url` has this query. One behind `@import` passes no plugin.
+      filter: { id: /\/src\/.*\.css(?:\?transform-only)?$/ },
       async handler(styles, id) {
         const isStory = id.endsWith('/src/ui/layout/story.css');
         if (!isStory && !/@media[^{]*\(--/.test(styles)) return null;

@@ -28,8 +28,8 @@ export function shapeOf(viewport: Viewport): WindowShape {
 export const hasBottomBar = ({ width, height }: Viewport): boolean =>
   width <= widestPhone && height >= lowestWithBottomBar;
 
-// `innerWidth` and `innerHeight` drop the fraction that a zoomed window can have.
-const atMost = (side: keyof Viewport, pixels: number): string => `(max-${side}: ${pixels}.99px)`;
+// `innerWidth` and `innerHeight` drop the fraction that a zoomed window can have. Chromium would round .99 up.
+const atMost = (side: keyof Viewport, pixels: number): string => `(max-${side}: ${pixels}.98px)`;
 const atLeast = (side: keyof Viewport, pixels: number): string => `(min-${side}: ${pixels}px)`;
 const landscapeFrom = (width: number): string => `(orientation: landscape) and ${atLeast('width', width)}`;
 const aboveSideways = atLeast('height', largestSideways.height + 1);
