@@ -3,7 +3,7 @@ import type { ProcessId } from '../../kernel/ids';
 import { worldAt } from '../../kernel/run';
 import type { LogEntry, LogRow } from '../../kernel/story';
 import { last } from '../../kernel/vector';
-import { nameIn, positionOf } from '../../kernel/world';
+import { nameIn } from '../../kernel/world';
 import type { StepRange } from '../step-range';
 import type { ReportedRun } from './reported-run';
 
@@ -18,21 +18,9 @@ export function leaderSentences(
   const { values, isUntimed } = story.period(world);
   const leader = world.processes.find(({ id }) => nameIn(world, id) === values.name);
   if (leader?.status !== 'up' || story.place(leader, world).role !== 'leads') return null;
-  if (isUntimed && !reachesMajority(run, leader.id)) return null;
+  if (isUntimed && !story.canCommit?.(leader, world)) return null;
   const leads = { id: 'export.report.title.leads', values: { epoch: 'none', term: 'none', ...values } };
   return { leader: leader.id, leads, write: lastWrite(run, leader.id, from) };
-}
-
-function reachesMajority({ trace, entry: { story } }: ReportedRun, leader: ProcessId): boolean {
-  const { world } = trace.head;
-  const servers = story.logs?.(world).rows.map(({ id }) => id) ?? [];
-  const voters = world.processes.filter(
-    (each) => servers.includes(each.id) && story.place(each, world).role !== 'observes',
-  );
-  const isCut = (from: ProcessId, to: ProcessId): boolean =>
-    world.links[positionOf(world, from)]?.[positionOf(world, to)]?.cut === true;
-  const reached = voters.filter(({ id, status }) => status === 'up' && !isCut(leader, id) && !isCut(id, leader));
-  return reached.length > voters.length / 2;
 }
 
 /** The answer to a client does not say whether a write has survived, so this follows its entry. */
