@@ -3,10 +3,13 @@ import { once } from 'node:events';
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
+import { pathToFileURL } from 'node:url';
 import { WebSocket } from 'ws';
 import { findFirefox } from '../scripts/find-browser.mjs';
+import { htmlFile } from '../src/engine/trace-formats/report/html';
 import { askEachWorker } from './ask-each-worker';
 import { onDisk, pdfLecture, tryWholeFile } from './html-files';
+import { sheetTexts } from './sheet-texts';
 import { expect, test } from './test';
 
 const firefox = findFirefox() ?? '';
@@ -63,6 +66,29 @@ test('in Firefox, one HTML file shows its PDF and runs each worker', async () =>
   info.skip(firefox === '', 'Firefox is not installed');
   test.slow();
   await tryWholeFile(await openPage(await startFirefox(info.outputPath('profile')), onDisk(pdfLecture())));
+});
+
+test('in Firefox, a heading of a printed report stays with its text', async () => {
+  const info = test.info();
+  info.skip(firefox === '', 'Firefox is not installed');
+  const blocks = [
+    { type: 'paragraph', text: 'Opening' },
+    { type: 'list', lead: 'Lead', items: ['Item'] },
+    { type: 'heading', text: 'Heading' },
+    { type: 'tableHead', titles: ['what'], numberColumns: 0 },
+    { type: 'row', cells: ['Row\nof\nfour\nlines'] },
+  ];
+  const file = info.outputPath('report.html');
+  writeFileSync(file, [...htmlFile(Array(15).fill(blocks).flat(), 'Report', 'en')].join(''));
+  const { until, print } = await openPage(await startFirefox(info.outputPath('profile')), pathToFileURL(file).href);
+  // Each opening begins a sheet, and pushes the rest a little further over its foot.
+  await until(
+    `[...document.querySelectorAll('p:not([class])')].map(({ style }, i) => style.cssText = 'break-before: page; height: ' + (720 + 18 * i) + 'px')`,
+  );
+  const sheets = new Set<string>();
+  for await (const text of sheetTexts(await print()))
+    if (text.includes('Opening')) sheets.add(text.match(/Opening|Lead|Item|Heading|Row/g).join(' '));
+  expect([...sheets]).toEqual(['Opening Lead Item Heading Row', 'Opening Lead Item', 'Opening']);
 });
 
 /** Starts the browser, and returns its address. */
@@ -135,5 +161,6 @@ async function openPage(address: string, url: string | undefined) {
       actions: [{ type: 'pointer', id: 'mouse', actions: [move, ...buttons] }],
     });
   };
-  return { click, until };
+  const print = async () => Buffer.from((await send('browsingContext.print', { context })).data, 'base64');
+  return { click, until, print };
 }

@@ -1,23 +1,12 @@
 import { copyFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
-import { getDocument } from 'pdfjs-dist/legacy/build/pdf.mjs';
 import { openPage, toEnd } from './ensemble-page';
 import { chooseSteps, openExport, saved } from './export-files';
 import { openPair } from './pair-page';
+import { sheetTexts } from './sheet-texts';
 import { expect, test } from './test';
 
-// pdf.js needs this, and Node 20 lacks it.
-Promise.withResolvers ??= () => {
-  const resolvers = {};
-  const promise = new Promise((resolve, reject) => Object.assign(resolvers, { resolve, reject }));
-  return { promise, ...resolvers };
-};
-
-async function firstSheet(page, format) {
-  const pdf = await getDocument({ data: new Uint8Array(await page.pdf({ format })) }).promise;
-  const { items } = await (await pdf.getPage(1)).getTextContent();
-  return items.map(({ str }) => str).join('');
-}
+const firstSheet = async (page, format) => (await sheetTexts(await page.pdf({ format })).next()).value;
 
 test('after a kill, the first sheet says what happened and why S4 won', async ({ page, context }) => {
   await page.addInitScript(() => Object.assign(window, { print: () => {} }));

@@ -5,7 +5,10 @@ import { type Block, type RichText, spansOf } from './blocks';
 /** Within the margins, in pixels: the width of A4, and the height of Letter. */
 export const paper = { width: 680, height: 964 };
 
-/** For the file, the preview and the print. They outweigh the styles of the page, and use no colour. */
+/**
+ * For the file, the preview and the print. They outweigh the styles of the page, and use no colour.
+ * Firefox ignores `break-after: avoid`. So a printed heading has an unbreakable padding, which its first row overlaps.
+ */
 export const reportStyles = `
 @page { margin: 11mm 15mm; }
 & { max-width: ${paper.width}px; margin: 0 auto; background: #fff; color: #111; font: 14px/19px ${narrowSans}; overflow-wrap: anywhere; text-rendering: geometricPrecision; }
@@ -28,6 +31,10 @@ export const reportStyles = `
 & figure { margin: 8px 0 0; }
 & figure > svg { display: block; max-width: 100%; height: auto; }
 & pre { font: 11px/14px monospace; }
+@media print { @supports (-moz-appearance: none) {
+  & h2 { margin-bottom: -136px; padding-bottom: 140px; break-inside: avoid; }
+  & .report-lead:has(+ ul) { margin-bottom: -24px; padding-bottom: 24px; break-inside: avoid; }
+} }
 `.replaceAll('&', 'article.run-report');
 
 /** The height that these blocks leave on their last page. It errs low, or a diagram would move to the next page. */

@@ -94,6 +94,7 @@ ul { margin: 1mm 0 3mm; padding: 0; font-size: 10pt; list-style: none; }
 li { break-inside: avoid; }
 a, .tally { color: inherit; }
 h1, h3 { break-after: avoid; }
+@supports (-moz-appearance: none) { @media print { h3 { margin-bottom: -5em; padding-bottom: 5em; break-inside: avoid; } } }
 h1 + p { margin: 0 0 3mm; }
 .protocol { margin: 0; font-weight: 600; }
 .broken { color: #c62c0f; }
