@@ -2,9 +2,11 @@ import { type JSX, useEffect } from 'react';
 import { useWords } from '../../engine/i18n/use-words';
 import type { Sentence } from '../../engine/kernel/describe';
 import type { CommandProblem, Notice } from '../../engine/runs/notice';
+import { currentTrace } from '../../engine/runs/selectors';
 import { currentState } from '../../state/page/current-run';
 import { usePageStore } from '../../state/page/use-page';
 import type { Player, PlayerState } from '../../state/player/contract';
+import { manySteps, manyStepsWarning } from '../../state/player/playback/advance';
 import { usePlayer, usePlayerStore } from '../../state/player/use-player';
 import './notice-line.css';
 import { reloadIfServed } from '../late/reload-page';
@@ -86,10 +88,15 @@ const readingMs = 6000;
  * The most urgent message. A warning hides good news, but not what is wrong with the last command. The stage shows what the
  * user has done. Other good news disappears after some steps, and errors stay.
  */
-function presentNotice({ problem, notice, warning, noticeStep, step }: PlayerState): Shown | null {
+function presentNotice(state: PlayerState): Shown | null {
+  const { problem, notice, noticeStep, step } = state;
   if (problem !== null || notice?.kind === 'error') return problem ?? notice;
   const isOld = Math.abs(step - noticeStep) > stepsToRead;
-  return warning ?? (notice?.about === 'command' || isOld ? null : notice);
+  return presentWarning(state) ?? (notice?.about === 'command' || isOld ? null : notice);
 }
 type Shown = CommandProblem | Notice | Sentence;
 const stepsToRead = 15;
+
+/** A warning about storage is true of every run. One about length is false in a shorter run or branch, and after Undo. */
+const presentWarning = (state: PlayerState): Sentence | null =>
+  state.warning === manyStepsWarning && currentTrace(state).steps.length < manySteps ? null : state.warning;

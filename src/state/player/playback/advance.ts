@@ -1,3 +1,4 @@
+import type { Sentence } from '../../../engine/kernel/describe';
 import { type Instant, instant, type StepIndex } from '../../../engine/kernel/ids';
 import { runLimits } from '../../../engine/kernel/limits';
 import { extend } from '../../../engine/kernel/run';
@@ -9,6 +10,7 @@ import { usedLast } from '../story/used-last';
 
 /** The page shows a warning at this length. */
 export const manySteps = 90_000;
+export const manyStepsWarning: Sentence = { id: 'playing.manySteps', values: {} };
 /** Most steps in one frame, so that the page stays responsive. */
 export const maxStepsPerFrame = 1_000;
 

@@ -14,7 +14,16 @@ import { preparedStart } from '../start/prepared-start';
 import { tellMore } from '../story/partly-told';
 import { playedRun } from '../story/played-run';
 import { isTold, livesOn, wholeStory } from '../story/story-end';
-import { advance, type Halt, manySteps, maxStepsPerFrame, nextOf, nextPlace, steppedTo } from './advance';
+import {
+  advance,
+  type Halt,
+  manySteps,
+  manyStepsWarning,
+  maxStepsPerFrame,
+  nextOf,
+  nextPlace,
+  steppedTo,
+} from './advance';
 import { startOfStories } from './beginning';
 import { isMoving } from './is-moving';
 import { paceOf } from './known-pace';
@@ -181,7 +190,7 @@ export function moved(state: PlayerState, { trace, playhead, step }: Place): Par
   const before = currentTrace(state);
   if (trace === before) return { playhead, step };
   const isLong = before.steps.length < manySteps && trace.steps.length >= manySteps;
-  const warning = isLong ? { warning: { id: 'playing.manySteps', values: {} } } : {};
+  const warning = isLong ? { warning: manyStepsWarning } : {};
   return { branches: withTrace(state.branches, state.branch, trace), playhead, step, ...warning };
 }
 
