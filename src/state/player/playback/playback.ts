@@ -1,6 +1,7 @@
 /** The browser's animation frames. */
 export interface Clock {
-  requestFrame(callback: (wallMs: number) => void): number;
+  /** A frame that `canWait` comes later while the user is away. */
+  requestFrame(callback: (wallMs: number) => void, canWait?: boolean): number;
   cancelFrame(id: number): void;
   isHidden(): boolean;
   /** Whether a dialog or a menu is open. The run waits until it closes. */
@@ -27,6 +28,7 @@ export function createPlayback(
   clock: Clock,
   tick: (elapsedMs: number) => boolean,
   whileCovered?: () => void,
+  canWait?: () => boolean,
 ): Playback {
   let pending: number | null = null;
   let before: number | null = null;
@@ -35,7 +37,8 @@ export function createPlayback(
   const motions = new Set<Motion>();
 
   const request = (): void => {
-    if (pending === null && stopListening !== null && !clock.isHidden()) pending = clock.requestFrame(frame);
+    if (pending === null && stopListening !== null && !clock.isHidden())
+      pending = clock.requestFrame(frame, canWait?.());
   };
   const rest = (): void => {
     if (pending !== null) clock.cancelFrame(pending);
@@ -55,7 +58,8 @@ export function createPlayback(
   };
   const frame = (now: number): void => {
     pending = null;
-    const elapsed = before === null ? 0 : Math.min(now - before, longestFrameMs);
+    // The frame after a late one can have begun before it.
+    const elapsed = before === null ? 0 : Math.max(0, Math.min(now - before, longestFrameMs));
     const isWaiting = clock.isCovered();
     before = isWaiting ? null : now;
     if (isWaiting) whileCovered?.();

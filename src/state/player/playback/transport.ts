@@ -65,7 +65,9 @@ export function createTransports(
     else if (state.life?.isPaused === false) setAll(lived(state, state.life, elapsedMs * state.speed));
     return states().every(isMoving);
   };
-  const playback = createPlayback(clock, tick, finishTelling);
+  // A story ends, but the heartbeats after it go on in a forgotten tab. An audience watches them without any input.
+  const canWait = (): boolean => states().every(({ life, isTalk }) => life !== null && !isTalk);
+  const playback = createPlayback(clock, tick, finishTelling, canWait);
   const isPlaying = (): boolean => states().every((state) => state.isPlaying);
   const isLive = (): boolean => stores.length === 1 && states().every((state) => state.isLive && !state.isWorkbench);
   /** Makes the copy the run. By default only if it has news, which the user must find again after a move. */

@@ -1,0 +1,25 @@
+import type { Clock } from '../../state/player/playback/playback';
+
+const idleAfterMs = 60_000;
+/** It must stay below the longest frame of the playback, or the run slows down. */
+const idleFrameMs = 75;
+
+let lastInputMs = 0;
+
+function noteInput(): void {
+  lastInputMs = performance.now();
+}
+
+/** Animation frames. After a minute without input, a timer replaces those that can wait. Its ids are negative. */
+export function idleFrames(window: Window): Pick<Clock, 'requestFrame' | 'cancelFrame'> {
+  // A window adds the same listener only once, however many clocks it has.
+  for (const type of ['pointermove', 'pointerdown', 'keyup', 'wheel'])
+    window.addEventListener(type, noteInput, { capture: true, passive: true });
+  return {
+    requestFrame: (callback, canWait) =>
+      canWait && performance.now() - lastInputMs > idleAfterMs
+        ? -window.setTimeout(() => callback(performance.now()), idleFrameMs)
+        : window.requestAnimationFrame(callback),
+    cancelFrame: (id) => (id < 0 ? window.clearTimeout(-id) : window.cancelAnimationFrame(id)),
+  };
+}
