@@ -8,7 +8,7 @@ let stop = (): void => undefined;
  * Collects what the user types into a field that does not exist yet. `isMeant` says whether the keys are for that field.
  */
 export function collectText(isMeant: () => boolean): void {
-  stop = bindKeys('dialog', ({ key, ctrlKey, metaKey, altKey }) => {
+  stop = bindKeys('focus', ({ key, ctrlKey, metaKey, altKey }) => {
     if (!isMeant()) return false;
     if (key === 'Backspace') text = text?.slice(0, -1) ?? null;
     else if (key === 'Enter') text = enter(text ?? '');

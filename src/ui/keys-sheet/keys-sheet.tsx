@@ -3,6 +3,8 @@ import { useWords } from '../../engine/i18n/use-words';
 import { usePresenting } from '../../state/page/talk/presenting';
 import { usePage } from '../../state/page/use-page';
 import { Dialog } from '../controls/dialog';
+import { Check } from '../controls/field';
+import { areCharacterKeysOn, setCharacterKeys } from '../keys/character-keys';
 import { capsOf } from './caps-of';
 import { helpTextOf, keyBindings } from './keys';
 import { isLessonAction } from './lesson-actions';
@@ -14,6 +16,9 @@ export function KeysSheet(): JSX.Element {
   const isLesson = usePage(({ where }) => 'stop' in where.route);
   return (
     <Dialog id="keys" title={t('keys.title')}>
+      <Check defaultChecked={areCharacterKeysOn()} onChange={({ target }) => setCharacterKeys(target.checked)}>
+        {t('keys.characters')}
+      </Check>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll the lists */}
       <div className="keys-lists" tabIndex={0}>
         <KeysLists isPresenting={usePresenting((now) => now.isOn)} isLesson={isLesson} />

@@ -1,4 +1,5 @@
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { setCharacterKeys } from './character-keys';
 import { bindKeys, confineKeys, ownKeyboard } from './key-scopes';
 
 const window = new EventTarget();
@@ -15,8 +16,8 @@ const bind = (scope, key) => {
 };
 
 /** Returns whether the browser still gets the key. */
-function send(key, { type = 'keydown', isUsed = false } = {}) {
-  const event = Object.assign(new Event(type, { cancelable: true }), { key });
+function send(key, { type = 'keydown', isUsed = false, ...modifiers } = {}) {
+  const event = Object.assign(new Event(type, { cancelable: true }), { key, ...modifiers });
   if (isUsed) event.preventDefault();
   return window.dispatchEvent(event);
 }
@@ -51,4 +52,26 @@ it('the space bar presses the focused button only if no scope has used it', () =
   expect([send(' '), send(' ', { type: 'keyup' })]).toEqual([true, true]);
   bind('screen', ' ');
   expect([send(' '), send(' ', { type: 'keyup' })]).toEqual([false, false]);
+});
+
+describe('with character keys off', () => {
+  it.each([
+    ['page', 'k', {}, false],
+    ['page', '?', { shiftKey: true }, false],
+    ['page', '[', { ctrlKey: true, altKey: true }, false],
+    ['page', 'л', {}, false],
+    ['screen', '1', {}, false],
+    ['presentation', 'b', {}, false],
+    ['dialog', '/', {}, false],
+    ['page', 'z', { ctrlKey: true }, true],
+    ['page', ' ', {}, true],
+    ['menu', 'Escape', {}, true],
+    ['focus', '<', {}, true],
+  ])('the scope %s gets “%s” with %j: %s', (scope, key, modifiers, isUsed) => {
+    setCharacterKeys(false);
+    onTestFinished(() => setCharacterKeys(true));
+    bind(scope, key);
+    send(key, modifiers);
+    expect(got).toEqual(isUsed ? [scope] : []);
+  });
 });

@@ -1,5 +1,7 @@
-/** Who can get a key, from the innermost scope to the outermost. */
-const scopes = ['gesture', 'menu', 'dialog', 'presentation', 'screen', 'page'] as const;
+import { areCharacterKeysOn, isCharacterKey } from './character-keys';
+
+/** Who can get a key, from the innermost scope to the outermost. The keys of `focus` are no shortcuts, so they are never off. */
+const scopes = ['focus', 'gesture', 'menu', 'dialog', 'presentation', 'screen', 'page'] as const;
 export type Scope = (typeof scopes)[number];
 
 /** Actions by the name of their key, or a function that returns whether it has used the key. */
@@ -38,7 +40,9 @@ function press(bindings: Bindings, event: KeyboardEvent): boolean {
 }
 
 function offer(event: KeyboardEvent): boolean {
+  const isOff = !areCharacterKeysOn() && isCharacterKey(event);
   for (const scope of scopes) {
+    if (isOff && scope !== 'focus') return false;
     // A key that the focused field or list has used ends here. A clicker, in an inner scope, must work wherever the focus is.
     if (event.defaultPrevented && scope === 'screen') return false;
     if ([...bound].some((each) => each.scope === scope && press(each.bindings, event))) return true;

@@ -64,7 +64,7 @@ export function Hands({ row, measures }: HandsProps): JSX.Element {
   };
   const gesture = useGesture({ cover, row, width: measures.width, finish });
 
-  useKeys('screen', (event) => {
+  useKeys('focus', (event) => {
     if (!(event.target instanceof Node && cover.current?.parentElement?.contains(event.target))) return false;
     const direction = directions[inEnglish(event).key];
     // Enter moves the focus from a card to its verbs.
