@@ -1,21 +1,21 @@
 import type { PageStore } from '../state/page/contract';
 import { followTitle } from './follow-title';
-import { themeSeen } from './theme-seen';
+import { forcedColours, prefersDark, themeSeen } from './theme-seen';
 
 /** Keeps the theme, the language and the title of the document up to date. */
 export function followRoot(page: PageStore, window: Window): void {
   const { document } = window;
-  followTheme(page, document.documentElement, window.matchMedia('(prefers-color-scheme: dark)'));
+  followTheme(page, document.documentElement, window);
   followLanguage(page, document.documentElement);
   followTitle(page, document);
 }
 
 /** Sets `data-theme` of the root element to the chosen theme, or the system's. */
-function followTheme(page: PageStore, root: HTMLElement, prefersDark: MediaQueryList): void {
+function followTheme(page: PageStore, root: HTMLElement, window: Window): void {
   const apply = (): void => {
-    root.dataset.theme = themeSeen(page.getState().theme, prefersDark);
+    root.dataset.theme = themeSeen(page.getState().theme, window);
   };
-  prefersDark.addEventListener('change', apply);
+  for (const query of [prefersDark, forcedColours]) window.matchMedia(query).addEventListener('change', apply);
   page.subscribe((state, before) => {
     if (state.theme !== before.theme) apply();
   });

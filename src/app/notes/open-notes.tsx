@@ -28,7 +28,7 @@ const own: OwnNotes = {
 /** Fills a window with the notes of a presentation. It has no run of its own, and saves only what the speaker writes. */
 export async function openNotes(root: HTMLElement, session: string): Promise<void> {
   const language = preferredLanguage(navigator.languages);
-  document.documentElement.dataset.theme = themeSeen('system', window.matchMedia('(prefers-color-scheme: dark)'));
+  document.documentElement.dataset.theme = themeSeen('system', window);
   await loadTexts(language);
   const channel: Channel = new BroadcastChannel(channelNameOf(session));
   sendKeys(channel);

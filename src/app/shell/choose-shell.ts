@@ -18,7 +18,7 @@ if (window.location.protocol === 'file:') showNotLoaded(document, 'as-file');
 else if (isTooOld(window)) showNotLoaded(document, 'too-old');
 else if (!isElsewhere && !isRunExpected(window.location, memory)) {
   root.lang = language;
-  root.dataset.theme = themeSeen(rememberedTheme(memory), window.matchMedia('(prefers-color-scheme: dark)'));
+  root.dataset.theme = themeSeen(rememberedTheme(memory), window);
   root.dataset.shell = language;
   // The picture cannot react to a click, but the page can repeat it.
   window.onclick = ({ clientX, clientY }) => {
