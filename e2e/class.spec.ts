@@ -156,7 +156,11 @@ test('projector and phone show the premise of a vote, and then the line of its a
     const screens = [projector.getByTestId('slide'), phone];
     for (const screen of screens) {
       await slowly(screen.getByTestId('stop-line')).toHaveText('All logs are equal.');
-      await expect(screen.getByText(/All logs are equal|The largest id/)).toHaveCount(1);
+      // Once on the screen, and once for a screen reader.
+      await expect(screen.getByText(/All logs are equal|The largest id/)).toHaveText([
+        'All logs are equal.',
+        'All logs are equal.',
+      ]);
       await expect(screen.getByTestId('stop-claim')).toHaveCount(0);
     }
     await answer(phone, 1);

@@ -8,6 +8,7 @@ import type { BandProps } from '../ui/band/band';
 import { useShownView } from '../ui/band/shown-view';
 import { useFullParts } from '../ui/band/use-run-parts';
 import { NoticeLine, useIsNoticed } from '../ui/caption/notice-line';
+import { SkipToRun } from '../ui/controls/skip-link';
 import { RunHeader } from '../ui/header/run-header';
 import { VariantLine } from '../ui/header/variant-line';
 import { pageBox } from '../ui/layout/layout-of';
@@ -63,6 +64,7 @@ export function Workbench(): JSX.Element {
   if (full)
     return (
       <div className="story" data-kind="laptop" data-testid="workbench-page">
+        <SkipToRun />
         <RunHeader />
         <main>
           <RunFrame layout={layout} talk={{ answer: Answer }} band={band} />
@@ -71,6 +73,7 @@ export function Workbench(): JSX.Element {
     );
   return (
     <div className="story bench" style={cells} data-kind="laptop" data-testid="workbench-page">
+      <SkipToRun />
       <RunHeader />
       <main className="bench-stage">
         <div className="story has-band" data-kind="compact">

@@ -1,27 +1,42 @@
 import { type JSX, useEffect, useState } from 'react';
+import type { PlayerState } from '../../state/player/contract';
 import { readingSeconds } from '../../state/player/story/told-run';
 import { usePlayer } from '../../state/player/use-player';
+import { LiveText } from '../controls/live-text';
 
-/** The last text for the screen reader, and when it has read it. */
-export interface Spoken {
+interface SpokenClaimProps {
   readonly text: string;
+  readonly reason?: string;
+}
+
+/** What the page shows. `undoable` changes with each act of the user, and with each new run. */
+type Shown = Required<SpokenClaimProps> & Pick<PlayerState, 'isPlaying' | 'undoable'>;
+
+/** The last claim for the screen reader, and when it has read it. */
+interface Spoken extends Shown {
   readonly untilMs: number;
 }
 
-/** Reads each new claim aloud. While the run plays, it skips claims that come before the last one has been read. */
-export function SpokenClaim({ text }: { readonly text: string }): JSX.Element {
+/** Reads each new claim aloud, in a pause with its reason. While the run plays, the newest waits until the last has been read. */
+export function SpokenClaim({ text, reason = '' }: SpokenClaimProps): JSX.Element {
   const isPlaying = usePlayer((state) => state.isPlaying);
-  const [spoken, speak] = useState<Spoken>({ text: '', untilMs: 0 });
-  // Screen readers read only what changes after the element has appeared.
-  useEffect(() => speak((before) => nextSpoken(before, text, isPlaying, performance.now())), [text, isPlaying]);
-  return (
-    <p className="visually-hidden" aria-live="polite">
-      {spoken.text}
-    </p>
-  );
+  const undoable = usePlayer((state) => state.undoable);
+  const [spoken, speak] = useState<Spoken | null>(null);
+  useEffect(() => {
+    const shown = { text, reason: isPlaying ? '' : reason, isPlaying, undoable };
+    const delay = speechDelay(spoken, shown, performance.now());
+    if (delay === null) return;
+    const say = (): void => speak({ ...shown, untilMs: performance.now() + 1000 * readingSeconds(text) });
+    if (delay === 0) return say();
+    const timer = setTimeout(say, delay);
+    return () => clearTimeout(timer);
+  }, [spoken, text, reason, isPlaying, undoable]);
+  return <LiveText text={spoken === null ? '' : `${spoken.text} ${spoken.reason}`.trim()} />;
 }
 
-export function nextSpoken(before: Spoken, text: string, isPlaying: boolean, nowMs: number): Spoken {
-  if (text === before.text || (isPlaying && nowMs < before.untilMs)) return before;
-  return { text, untilMs: nowMs + 1000 * readingSeconds(text) };
+/** In milliseconds. Null if there is nothing new to say. The result of the user's own act never waits. */
+export function speechDelay(before: Spoken | null, shown: Shown, nowMs: number): number | null {
+  if (before === null) return 0;
+  if (shown.text === before.text && (shown.reason === '' || shown.reason === before.reason)) return null;
+  return shown.isPlaying && shown.undoable === before.undoable ? Math.max(0, before.untilMs - nowMs) : 0;
 }

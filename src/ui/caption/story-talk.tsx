@@ -161,7 +161,7 @@ function Told({ scene, headline, tally, more, terms }: ToldProps): JSX.Element {
           reason={reason}
         />
       )}
-      <SpokenClaim text={claim} />
+      <SpokenClaim text={claim} reason={summary || because} />
     </>
   );
 }

@@ -5,6 +5,7 @@ import { Speed } from '../band/speed';
 import { usePlayParts } from '../band/use-run-parts';
 import { EditStart } from '../builder/edit-start';
 import type { StoryTalkProps } from '../caption/story-talk';
+import { SkipToRun } from '../controls/skip-link';
 import { RunHeader } from '../header/run-header';
 import { VariantLine } from '../header/variant-line';
 import { useLife } from '../hooks/use-life';
@@ -41,6 +42,7 @@ export function StoryPage({ answer, children }: PropsWithChildren<StoryTalkProps
         data-kind={kind}
         data-testid="story"
       >
+        {!isPresenting && <SkipToRun />}
         <RunHeader />
         <main>
           <RunFrame layout={layout} shortcuts={<ActButtons />} talk={{ answer }} band={{ buttons, isEditable: true }}>

@@ -20,6 +20,7 @@ import { Card } from './card';
 import { useRunningFooters } from './card-footer';
 import { CauseBox } from './cause-box';
 import { describeCard, withRing } from './describe-card';
+import { describeCuts } from './describe-cuts';
 import type { PlacedCause } from './place-cause';
 import { useRings, useRunningRings } from './ring';
 import type { Box, Row } from './row';
@@ -109,7 +110,7 @@ export function Cards({
       className="story-stage"
       viewBox={`0 0 ${measures.width} ${measures.height}`}
       role="group"
-      aria-label={words('story.stage.name')}
+      aria-label={[words('story.stage.name'), describeCuts(world, words)].filter(Boolean).join('. ')}
       data-testid="stage"
       data-by-hand={isByHand(world) || undefined}
       data-step={step}

@@ -16,3 +16,9 @@ it('does not call an entry saved while the disk still writes it', () => {
   const cells: Place['cells'] = [{ slot: 1, label: '1.1', era: 1, where: 'memory', committed: false }];
   expect(describeDisk({ kept: null, cells } as Place, String)).toEqual(['story.stage.unsaved']);
 });
+
+it('names the term of a card that shows no disk', () => {
+  const place = { life: 'up', stance: [], kept: null, cells: [] } as unknown as Place;
+  const face = { title: null, era: { id: 'term 5', values: {} } };
+  expect(describeCard('S1', place, ({ id }) => id, face)).toBe('S1 term 5');
+});

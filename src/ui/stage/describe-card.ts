@@ -7,7 +7,8 @@ import { durationText } from '../../engine/text/duration-text';
 
 /** The card in words, for a screen reader: its role, and what is on its disk. */
 export function describeCard(name: string, place: Place, words: Translate, face?: Face): string {
-  const card = [name, describeStatus(place, words, face)].filter((part) => part !== '').join(' ');
+  const era = place.kept === null && face?.era ? words(face.era) : '';
+  const card = [name, describeStatus(place, words, face), era].filter((part) => part !== '').join(' ');
   const disk = describeDisk({ ...place, kept: place.kept && (face?.kept ?? place.kept) }, words);
   return disk.length === 0 ? card : words('story.stage.card', { card, disk });
 }

@@ -4,6 +4,7 @@ import { useWords } from '../../../engine/i18n/use-words';
 import { usePage } from '../../../state/page/use-page';
 import { Button, Field, Notice, Select } from '../../../ui/controls';
 import { AddressField } from '../../../ui/files/address-field';
+import { ScreenTitle } from '../../../ui/screen/screen-title';
 import { useHeading } from '../../../ui/screen/use-heading';
 import { PlaceLink } from '../../course/ui/around/links';
 import { useCourse } from '../../course/ui/use-course';
@@ -32,7 +33,7 @@ export function ClassDesk({ secret }: { readonly secret?: string }): JSX.Element
   const earlier = [...(stored === null ? [] : [countsOf(ended(stored))]), ...readEarlierCounts(classShelf)];
   return (
     <main className="course-sheet class-desk" data-testid="class-desk">
-      <h1>{t('class.title')}</h1>
+      <ScreenTitle>{t('class.title')}</ScreenTitle>
       {session === null ? <Beginning /> : <Running session={session} />}
       <p className="class-buttons">
         {earlier.map((counts) => (

@@ -1,6 +1,7 @@
 import { type JSX, useEffect, useMemo } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import { Notice } from '../../../ui/controls';
+import { ScreenTitle } from '../../../ui/screen/screen-title';
 import { useHeading } from '../../../ui/screen/use-heading';
 import { useCourse } from '../../course/ui/use-course';
 import { unpackMisses } from '../model/misses';
@@ -16,7 +17,7 @@ export function MissesPage({ code }: { readonly code: string }): JSX.Element {
   useEffect(() => practiseLater(misses ?? [], course), [misses, course]);
   return (
     <main className="course-sheet">
-      <h1>{t('class.misses')}</h1>
+      <ScreenTitle>{t('class.misses')}</ScreenTitle>
       {misses === null ? (
         <Notice tone="error">{t('class.misses.damaged')}</Notice>
       ) : (

@@ -5,6 +5,7 @@ import type { LessonHead } from '../../../engine/lessons/lesson';
 import { factsOf } from '../../../state/page/routes';
 import { presenting, usePresenting } from '../../../state/page/talk/presenting';
 import { useOpenDialog, usePage, usePageStore } from '../../../state/page/use-page';
+import { SkipToContent } from '../../../ui/controls/skip-link';
 import { Header } from '../../../ui/header/header';
 import { ScreenTabs } from '../../../ui/header/section-tabs';
 import { useLessonName } from '../../../ui/hooks/use-lesson-name';
@@ -47,6 +48,7 @@ export function CoursePage({ course, children }: CoursePageProps): JSX.Element {
       <CourseStyles />
       <MeasuresContext value={measures}>
         <div className="story course" data-kind={measures.kind} data-testid="course">
+          <SkipToContent />
           <CourseHeader hasLesson={lesson !== undefined} />
           <Awaited fallback={lesson ? <WaitingLesson lesson={lesson} /> : <WaitingTitle />}>{children}</Awaited>
         </div>

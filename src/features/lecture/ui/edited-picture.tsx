@@ -12,6 +12,7 @@ import { PageProvider } from '../../../state/page/use-page';
 import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
 import { Button, Select } from '../../../ui/controls';
 import { useRoom } from '../../../ui/layout/use-room';
+import { IsSpoken } from '../../course/ui/picture/stop-headline';
 import { progressIn } from '../../course/ui/picture/stretch-player';
 import { useStopPage } from '../../course/ui/picture/use-stop-page';
 import { pictureFor } from '../../course/ui/picture/view-of';
@@ -36,7 +37,11 @@ export function EditedPicture({ stop }: { readonly stop: PerformedStop }): JSX.E
   return (
     <PageProvider page={page}>
       <div ref={frame} className="lecture-preview" style={{ '--preview-unit': `${unit}px` } as CSSProperties}>
-        {unit > 0 && <Slide {...{ lesson, stop, reset }} position={{ stop: at, isTurned }} isPreview />}
+        {unit > 0 && (
+          <IsSpoken value={false}>
+            <Slide {...{ lesson, stop, reset }} position={{ stop: at, isTurned }} isPreview />
+          </IsSpoken>
+        )}
       </div>
       <Tools {...{ stop, isTurned }} turn={setWantsSecond} />
     </PageProvider>

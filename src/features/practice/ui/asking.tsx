@@ -6,6 +6,7 @@ import { at } from '../../../engine/kernel/vector';
 import { nameIn } from '../../../engine/kernel/world';
 import { worldAtPlayhead } from '../../../engine/runs/selectors';
 import { asShortMark } from '../../../engine/story/ballot-text';
+import { describePart } from '../../../engine/story/describe-disk';
 import { sealedPlayer } from '../../../state/page/study-player';
 import { PageProvider } from '../../../state/page/use-page';
 import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
@@ -90,6 +91,14 @@ function Question({ entry, prompt, reason, how, answer, isHomework = false }: As
         {!prompt.figure && <Signs prompt={prompt} flight={flight} />}
       </div>
       <Headline claim={say(prompt.asks)} reason={reason ?? say(prompt.hint)} />
+      {prompt.arrives && (
+        <p className="visually-hidden">
+          {t('study.arrives', {
+            name: prompt.arrives.from,
+            marks: prompt.arrives.tokens.map((token) => describePart(token, t)).join(' '),
+          })}
+        </p>
+      )}
       <div className="study-row">
         {!isPhone && skip}
         {aside !== '' && !prompt.figure && <p className="study-caption is-aside">{aside}</p>}

@@ -3,6 +3,7 @@ import { useWords } from '../../../engine/i18n/use-words';
 import { csvOf } from '../../../engine/trace-formats/csv-of';
 import { Button, Notice } from '../../../ui/controls';
 import { saveFile } from '../../../ui/files/save-file';
+import { ScreenTitle } from '../../../ui/screen/screen-title';
 import type { Graded } from '../model/desk';
 import type { Exercise } from '../model/exercise';
 import { gradebookOf } from '../model/gradebook';
@@ -65,7 +66,7 @@ export function Report({ name, title, grades, besides = [], codes, isBusy, tool,
     saveFile(`${fileName(kind, title)}.csv`, new Blob(['\ufeff', csvOf(cells)], { type: 'text/csv' }));
   return (
     <div className="study-paper study-report" data-testid="study-grades">
-      <h1>{title || t('study.assignment.untitled')}</h1>
+      <ScreenTitle>{title || t('study.assignment.untitled')}</ScreenTitle>
       <SharedStorageNote />
       <div className="study-tools">
         {tool}

@@ -1,4 +1,4 @@
-import { type JSX, useEffect, useRef } from 'react';
+import { type JSX, useEffect, useId, useRef } from 'react';
 import { useStoryMeasures } from '../../../ui/layout/use-story';
 import { sayingOf } from '../../../ui/stage/saying';
 
@@ -11,6 +11,7 @@ interface HeadlineProps {
 export function Headline({ claim, reason }: HeadlineProps): JSX.Element {
   const measures = useStoryMeasures();
   const heading = useRef<HTMLHeadingElement>(null);
+  const reasonId = useId();
   // biome-ignore lint/correctness/useExhaustiveDependencies: each new text takes the focus
   useEffect(() => {
     heading.current?.focus({ preventScroll: true });
@@ -23,14 +24,20 @@ export function Headline({ claim, reason }: HeadlineProps): JSX.Element {
     measures.kind === 'phone' ? { claimFit: 'small', reasonFit: 'small' } : sayingOf(claim, reason, measures);
   return (
     <div className="study-headline">
-      <h1 ref={heading} tabIndex={-1} className={`story-claim fits-${claimFit}`} data-testid="study-claim">
+      <h1
+        ref={heading}
+        tabIndex={-1}
+        aria-describedby={reasonId}
+        className={`story-claim fits-${claimFit}`}
+        data-testid="study-claim"
+      >
         {clausesOf(claim).map((clause, i) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: two clauses can be equal
           <span key={i}>{clause}</span>
         ))}
       </h1>
       <div className="story-because">
-        <p className={`story-reason fits-${reasonFit}`} data-testid="study-reason">
+        <p id={reasonId} className={`story-reason fits-${reasonFit}`} data-testid="study-reason">
           {reason}
         </p>
       </div>

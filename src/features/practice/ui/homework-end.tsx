@@ -1,7 +1,8 @@
-import { type JSX, useMemo } from 'react';
+import { type JSX, useId, useMemo } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import { Button } from '../../../ui/controls';
 import { CopyField } from '../../../ui/files/copy-field';
+import { ScreenTitle } from '../../../ui/screen/screen-title';
 import type { Exercise } from '../model/exercise';
 import { poseHomework, tasksFor } from '../model/homework';
 import { codeOf, type Item } from '../model/round';
@@ -18,6 +19,7 @@ export function HomeworkEnd({ name, round }: RoundProps): JSX.Element {
   const t = useWords();
   const say = useSay();
   const study = useStudy();
+  const leadId = useId();
   const { items } = round;
   const student = round.assignment?.student ?? '';
   const library = useLibraryFor(items);
@@ -35,8 +37,12 @@ export function HomeworkEnd({ name, round }: RoundProps): JSX.Element {
     changeRound(study.store, name, code === null ? answerAgain(round, position) : { ...round, position });
   return (
     <div className="study-paper study-homework">
-      <h1 data-testid="study-claim">{t(code === null ? 'study.homework.ready' : 'study.homework.paste')}</h1>
-      <p className="study-lead">{t(code === null ? 'study.homework.final' : 'study.homework.notSent')}</p>
+      <ScreenTitle key={code} aria-describedby={leadId} data-testid="study-claim">
+        {t(code === null ? 'study.homework.ready' : 'study.homework.paste')}
+      </ScreenTitle>
+      <p id={leadId} className="study-lead">
+        {t(code === null ? 'study.homework.final' : 'study.homework.notSent')}
+      </p>
       {code !== null && <CopyField id="code" label={t('study.homework.codeOf', { student })} text={code} />}
       <h2>{code === null ? student : t('study.end.title', { right, all: items.length, second: 0 })}</h2>
       <ol className="study-tasks">

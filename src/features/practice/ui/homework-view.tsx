@@ -2,6 +2,7 @@ import { type JSX, useMemo } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import { problemText } from '../../../engine/scenario/transcript';
 import { Button, Field, Input, Notice } from '../../../ui/controls';
+import { ScreenTitle } from '../../../ui/screen/screen-title';
 import { longestName, poseHomework, tasksFor, tidyName } from '../model/homework';
 import { codeOf, type Item } from '../model/round';
 import { Answered, Decided } from './answered';
@@ -39,7 +40,7 @@ function Start({ name, round }: RoundProps): JSX.Element {
         beginHomework(store, name, round);
       }}
     >
-      <h1>{assignment?.title || t('study.homework.untitled')}</h1>
+      <ScreenTitle>{assignment?.title || t('study.homework.untitled')}</ScreenTitle>
       <p className="study-lead">{t('study.homework.about', { count: round.items.length })}</p>
       <Field label={t('study.homework.student')}>
         <Input

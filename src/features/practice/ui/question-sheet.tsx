@@ -2,6 +2,7 @@ import { type JSX, useEffect } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import { Button, Tabs } from '../../../ui/controls';
 import { useLessonName } from '../../../ui/hooks/use-lesson-name';
+import { ScreenTitle } from '../../../ui/screen/screen-title';
 import { day, nextDue, type Standing, standingOf } from '../model/progress';
 import { questionOf } from '../model/round';
 import { keyPointsIn, type Subject } from '../model/subjects';
@@ -54,9 +55,9 @@ export function QuestionSheet({ isAll }: { readonly isAll: boolean }): JSX.Eleme
   const explained = standings.filter(({ mark }) => mark === 'explained').length;
   return (
     <div className="study-paper">
-      <h1 data-testid="study-claim">
+      <ScreenTitle data-testid="study-claim">
         {isNew ? t('study.sheet.new') : t('study.sheet.title', { explained, all: questions.length })}
-      </h1>
+      </ScreenTitle>
       <p className="study-lead">
         {t(`study.sheet.${isNew ? 'how' : explained === 0 && count > 0 ? 'untold' : 'due'}`, {
           due: due.length,

@@ -2,6 +2,7 @@ import type { JSX } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import { sections } from '../../../state/page/routes';
 import { Button, Field, Input } from '../../../ui/controls';
+import { ScreenTitle } from '../../../ui/screen/screen-title';
 import { firstReview } from '../model/progress';
 import { questionOf, scoreOf, signOf, triesIn } from '../model/round';
 import { sequelOf } from './next-round';
@@ -25,7 +26,7 @@ export function RoundStart({ name, round }: RoundProps): JSX.Element {
         beginAs(store, name, round);
       }}
     >
-      <h1>{round.assignment?.title || t('study.assignment.untitled')}</h1>
+      <ScreenTitle>{round.assignment?.title || t('study.assignment.untitled')}</ScreenTitle>
       <p className="study-lead">{t('study.assignment.about', { count: round.items.length })}</p>
       <Student name={name} round={round} />
       <div className="study-onward">
@@ -76,14 +77,14 @@ export function RoundEnd({ name, round }: RoundProps): JSX.Element {
   const due = firstReview(study.store.getState().progress, round.items.map(questionOf), study.now());
   return (
     <div className="study-paper">
-      <h1 data-testid="study-claim">
+      <ScreenTitle data-testid="study-claim">
         {t(scored.length === 0 ? 'study.end.onlyRead' : title, {
           explained: right.length - unsaid.length,
           right: right.length,
           all: scored.length,
           second: right.filter((each) => each.some((item) => scoreOf(item) === 'wrong')).length,
         })}
-      </h1>
+      </ScreenTitle>
       <p className="study-lead">
         {unsaid.length > 0 && t('study.end.predicted', { count: unsaid.length })}{' '}
         {!assignment && due !== null && t('study.end.again', { when: when(due) })}{' '}

@@ -17,7 +17,9 @@ import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
 import { PartitionDialog } from '../../../ui/actions/menu/partition-dialog';
 import { HidesVariables } from '../../../ui/actions/menu/use-variables';
 import { NoticeLine, useIsNoticed } from '../../../ui/caption/notice-line';
+import { SpokenClaim } from '../../../ui/caption/spoken-claim';
 import { Button } from '../../../ui/controls';
+import { returnsFocus } from '../../../ui/controls/return-focus';
 import { useIsOver, useScene } from '../../../ui/layout/use-story';
 import type { Exercise, Prompt } from '../model/exercise';
 import type { AskingProps } from './asking';
@@ -94,6 +96,7 @@ function Goal({ entry, prompt, answer, solved, moves, isHomework }: StrivingProp
     if (!isOver || isHomework) return t(scene.claim.says);
     return t('study.goal.notYet', { says: say(prompt.whyNot?.(pastOf(player.getState())) ?? [scene.claim.says]) });
   };
+  const caption = progress();
   useRunKeys();
   useEffect(() => {
     return player.subscribe((state, before) => {
@@ -130,20 +133,25 @@ function Goal({ entry, prompt, answer, solved, moves, isHomework }: StrivingProp
         </HidesVariables>
       </div>
       <Headline claim={say(prompt.asks)} reason={say(prompt.hint)} />
+      <SpokenClaim text={caption} />
       <div className="study-row">
         {isNoticed ? (
           <NoticeLine />
         ) : (
           <p className="study-caption" data-remark={(hasActed && ((isOver && !isHomework) || isSpoiled)) || undefined}>
-            {progress()}
+            {caption}
           </p>
         )}
         {way.length > 0 && (shown < way.length || (hasActed && !isHinted)) && (
-          <Button data-testid="study-hint" onClick={showHint}>
+          <Button ref={returnsFocus} data-testid="study-hint" onClick={showHint}>
             {t('study.goal.hint')}
           </Button>
         )}
-        {hasActed && <Button onClick={startAgain}>{t('study.again')}</Button>}
+        {hasActed && (
+          <Button ref={returnsFocus} onClick={startAgain}>
+            {t('study.again')}
+          </Button>
+        )}
         {hasActed && !isOver && !isSpoiled ? (
           <Button onClick={skipAhead}>{t('study.toResult')}</Button>
         ) : isHomework && hasActed ? (

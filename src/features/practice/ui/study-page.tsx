@@ -3,6 +3,7 @@ import { useWords } from '../../../engine/i18n/use-words';
 import { factsOf } from '../../../state/page/routes';
 import { usePage } from '../../../state/page/use-page';
 import { Button, Notice } from '../../../ui/controls';
+import { SkipToContent } from '../../../ui/controls/skip-link';
 import { Header } from '../../../ui/header/header';
 import { ScreenTabs, SectionTabs } from '../../../ui/header/section-tabs';
 import { useKeys } from '../../../ui/keys/use-keys';
@@ -46,6 +47,7 @@ export function StudyPage({ study, children }: { readonly study: Study; readonly
           data-low={room?.isLow || undefined}
           data-testid="study"
         >
+          <SkipToContent />
           {section === 'practise' ? (
             <PractiseHeader />
           ) : (

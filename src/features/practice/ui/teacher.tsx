@@ -15,6 +15,7 @@ import { CopyField } from '../../../ui/files/copy-field';
 import { LinkNote } from '../../../ui/files/link-note';
 import { useLinkBase } from '../../../ui/files/public-address';
 import { useLessonName } from '../../../ui/hooks/use-lesson-name';
+import { ScreenTitle } from '../../../ui/screen/screen-title';
 import { FileOffer } from '../../share/ui/file-offer';
 import { type Assignment, poseGoal, poseTask } from '../model/assignment';
 import { linkTo } from '../model/assignment-link';
@@ -58,7 +59,7 @@ export function Teacher(): JSX.Element {
     change({ questions, seen: { ...draft.seen, ...today(questions.filter((id) => !draft.questions.includes(id))) } });
   return (
     <div className="study-paper study-teacher">
-      <h1>{t('study.teacher.title')}</h1>
+      <ScreenTitle>{t('study.teacher.title')}</ScreenTitle>
       <p className="study-lead">{t('study.teacher.about')}</p>
       <UnreadableNote />
       <SharedStorageNote />

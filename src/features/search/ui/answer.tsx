@@ -70,7 +70,7 @@ export function Answer({ asked, explainer }: AnswerProps): JSX.Element {
         answer={rest.join(' ')}
         reason={reason}
       />
-      <SpokenClaim text={claim} />
+      <SpokenClaim text={claim} reason={[reason, ...rest].join(' ')} />
     </>
   );
 }

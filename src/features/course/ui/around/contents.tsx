@@ -3,6 +3,7 @@ import { useWords } from '../../../../engine/i18n/use-words';
 import { type ListedLesson, type Part, parts } from '../../../../engine/lessons/lesson';
 import { Button, buttonClass, Notice } from '../../../../ui/controls';
 import { useStoryMeasures } from '../../../../ui/layout/use-story';
+import { ScreenTitle } from '../../../../ui/screen/screen-title';
 import { useHeading } from '../../../../ui/screen/use-heading';
 import type { Strip } from '../../../../ui/views/time/strip';
 import { StripPicture } from '../../../../ui/views/time/strip-picture';
@@ -32,7 +33,7 @@ export function Contents({ missing }: ContentsProps): JSX.Element {
         <Notice tone="error">{t(`course.missing.${missing.screen}`, { id: missing.id.slice(0, longestId) })}</Notice>
       )}
       <header>
-        <h1>{t('course.title')}</h1>
+        <ScreenTitle>{t('course.title')}</ScreenTitle>
         <p>{t('course.about', { count: lessons.length })}</p>
         <Onward />
       </header>

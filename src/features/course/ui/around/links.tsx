@@ -8,6 +8,7 @@ import { addressOf, factsOf } from '../../../../state/page/routes';
 import { usePage } from '../../../../state/page/use-page';
 import { Chevron } from '../../../../ui/caption/chevron';
 import { useLessonName } from '../../../../ui/hooks/use-lesson-name';
+import { ScreenTitle } from '../../../../ui/screen/screen-title';
 import { useHeading } from '../../../../ui/screen/use-heading';
 import { useCourse } from '../use-course';
 
@@ -75,7 +76,7 @@ export function Sheet({ title, lesson, children }: SheetProps): JSX.Element {
           </PlaceLink>
         )}
       </p>
-      <h1>{title}</h1>
+      <ScreenTitle>{title}</ScreenTitle>
       {children}
     </main>
   );

@@ -6,6 +6,7 @@ import { followTo } from '../../../../state/page/open-link';
 import { presenting } from '../../../../state/page/talk/presenting';
 import { Button } from '../../../../ui/controls';
 import { AddressField } from '../../../../ui/files/address-field';
+import { ScreenTitle } from '../../../../ui/screen/screen-title';
 import { useHeading } from '../../../../ui/screen/use-heading';
 import { useCourse } from '../use-course';
 import { useNamed } from './links';
@@ -18,7 +19,7 @@ export function Teach(): JSX.Element {
   return (
     <main className="contents teach" data-testid="teach">
       <header>
-        <h1>{t('course.teach.title')}</h1>
+        <ScreenTitle>{t('course.teach.title')}</ScreenTitle>
         <p>{t('course.teach.about')}</p>
       </header>
       <div className="teach-ways">

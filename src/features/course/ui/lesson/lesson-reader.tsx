@@ -10,6 +10,7 @@ import {
   useRef,
   useState,
 } from 'react';
+import { useWords } from '../../../../engine/i18n/use-words';
 import type { Link } from '../../../../engine/lessons/lesson';
 import { projected, textOf, titleOf } from '../../../../engine/lessons/lesson-text';
 import type { PerformedLesson, PerformedStop } from '../../../../engine/lessons/perform-lesson';
@@ -17,6 +18,7 @@ import { isAsking, isTask, stopsInSight } from '../../../../engine/lessons/posit
 import { factsOfView } from '../../../../engine/story/view-facts';
 import { PageProvider, usePage } from '../../../../state/page/use-page';
 import { useMeasures } from '../../../../ui/layout/measures';
+import { ScreenTitle } from '../../../../ui/screen/screen-title';
 import { PagesAhead } from '../pdf/pages-ahead';
 import { PdfPage, PdfText } from '../pdf/pdf-page';
 import { OnGoalReached } from '../picture/stop-headline';
@@ -24,6 +26,7 @@ import { pictureOf, StopPicture, type StopPictureProps } from '../picture/stop-p
 import { useStopPage } from '../picture/use-stop-page';
 import { SlideText } from '../present/slide-text';
 import { LessonTools } from './lesson-tools';
+import { ToPicture, ToText } from './picture-links';
 import { pinnedPicture } from './pinned-picture';
 import { ResponsesContext } from './prose';
 import { SourceList } from './source-list';
@@ -50,6 +53,7 @@ export function LessonReader(props: LessonReaderProps): JSX.Element {
   const measures = useMeasures(false);
   const { kind } = measures;
   const pinned = useMemo(() => pinnedPicture(measures), [measures]);
+  const t = useWords();
   const language = usePage((page) => page.language);
   const [choices, setChoices] = useState<Readonly<Record<number, Choice | undefined>>>({});
   const [solved, setSolved] = useState<readonly PerformedStop[]>([]);
@@ -83,7 +87,16 @@ export function LessonReader(props: LessonReaderProps): JSX.Element {
   // biome-ignore lint/correctness/useExhaustiveDependencies: each new picture begins unscrolled
   useLayoutEffect(() => void side.current?.scrollTo(0, 0), [shown, isAsked]);
   const picture = (
-    <div ref={side} className="lesson-side" data-asking={isAsked || undefined} data-tall={isTall(shown)}>
+    // biome-ignore lint/a11y/useSemanticElements: the style sheets take a section for a stop
+    <div
+      ref={side}
+      role="region"
+      aria-label={t('course.lesson.picture')}
+      className="lesson-side"
+      data-asking={isAsked || undefined}
+      data-tall={isTall(shown)}
+    >
+      <ToText />
       <PagesAhead lesson={lesson} at={stop} />
       {present?.hasNoRun && (
         <div className="lesson-slide" inert>
@@ -103,6 +116,7 @@ export function LessonReader(props: LessonReaderProps): JSX.Element {
             pointed={pointed}
             room={pinned?.stage}
           />
+          <ToText />
         </OnGoalReached>
       )}
     </div>
@@ -112,7 +126,7 @@ export function LessonReader(props: LessonReaderProps): JSX.Element {
       <article ref={text} className="lesson-text">
         <header>
           <p>{caption}</p>
-          <h1>{titleOf(lesson, language)}</h1>
+          <ScreenTitle>{titleOf(lesson, language)}</ScreenTitle>
           <div className="lesson-tools">
             <LessonTools lesson={lesson} isInMenu={kind === 'phone'} />
             {tools}
@@ -133,6 +147,7 @@ export function LessonReader(props: LessonReaderProps): JSX.Element {
             >
               <StopSection stop={each} choice={choices[i]} choose={(choice) => choose(i, choice)} />
               {each.page !== undefined && <PdfText pdf={lesson.pdf} page={each.page} />}
+              {!each.hasNoRun && <ToPicture />}
             </section>
             {isInline && <div className="lesson-slot">{i === shown && picture}</div>}
           </ResponsesContext>

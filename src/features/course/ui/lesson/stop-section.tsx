@@ -1,4 +1,4 @@
-import type { JSX } from 'react';
+import { type JSX, useRef } from 'react';
 import { useWords } from '../../../../engine/i18n/use-words';
 import { headingOf, textOf } from '../../../../engine/lessons/lesson-text';
 import type { PerformedStop } from '../../../../engine/lessons/perform-lesson';
@@ -113,6 +113,12 @@ function Prediction({
   const text = useText(stop);
   const { headline, blocks, choices, afterwards } = text;
   const isOpen = choice === undefined;
+  const answer = useRef<HTMLButtonElement>(null);
+  const show = (): void => {
+    choose('shown');
+    // The button disappears, and the focus would be lost with it.
+    answer.current?.focus({ preventScroll: true });
+  };
   return (
     <>
       <Prose blocks={blocks} />
@@ -126,6 +132,7 @@ function Prediction({
             key={i}
             type="button"
             className="lesson-option"
+            ref={i === (stop.answer ?? 0) ? answer : undefined}
             aria-pressed={i === choice}
             aria-disabled={!isOpen}
             data-right={isOpen || stop.answer === null ? undefined : i === stop.answer}
@@ -138,7 +145,7 @@ function Prediction({
           </button>
         ))}
         {isOpen && (
-          <Button data-testid="lesson-skip" onClick={() => choose('shown')}>
+          <Button data-testid="lesson-skip" onClick={show}>
             {t('course.lesson.show')}
           </Button>
         )}

@@ -11,6 +11,7 @@ interface ReadingLine {
 
 /**
  * Calls `moveTo` when the reader scrolls another stop to the line at which they read: the `scroll-margin-top` of the stops.
+ * It also does when the keyboard enters a stop.
  * If `stop` changes for another reason, it scrolls there. The function that it returns changes the stop without scrolling.
  */
 export function useReadingLine({ text, stop, arrangement, moveTo }: ReadingLine): (stop: number) => void {
@@ -31,16 +32,33 @@ export function useReadingLine({ text, stop, arrangement, moveTo }: ReadingLine)
     else sectionsIn(text.current)[stop]?.scrollIntoView();
     atLine.current = stopAtLine(sectionsIn(text.current));
   }, [stop, arrangement, text]);
+  /** The browser scrolls to the keyboard's focus before the next frame. That must not open the stop that reaches the line. */
+  const isScrollingToFocus = useRef(false);
+  const followFocus = useEffectEvent(({ target, relatedTarget }: FocusEvent): void => {
+    if (!(target instanceof Element && target.matches(':focus-visible, .skip-link'))) return;
+    isScrollingToFocus.current = true;
+    requestAnimationFrame(() => {
+      isScrollingToFocus.current = false;
+    });
+    const focused = sectionsIn(text.current).findIndex((section) => section.contains(target));
+    // A window that comes to the front restores an old focus.
+    if (focused >= 0 && relatedTarget !== null) choose(focused);
+  });
   const follow = useEffectEvent((): void => {
     const found = stopAtLine(sectionsIn(text.current));
-    if (found !== atLine.current) choose(found);
+    if (found !== atLine.current && !isScrollingToFocus.current) choose(found);
     atLine.current = found;
   });
   // A layout effect also ends while the next lesson loads and React only hides this one.
   useLayoutEffect(() => {
     const listener = (): void => follow();
     window.addEventListener('scroll', listener, { passive: true });
-    return () => window.removeEventListener('scroll', listener);
+    const focusListener = (event: FocusEvent): void => followFocus(event);
+    window.addEventListener('focusin', focusListener);
+    return () => {
+      window.removeEventListener('scroll', listener);
+      window.removeEventListener('focusin', focusListener);
+    };
   }, []);
   return choose;
 }

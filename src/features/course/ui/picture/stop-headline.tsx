@@ -12,9 +12,12 @@ import { currentScene } from '../../../../state/player/story/told-run';
 import { usePlayer, usePlayerStore, useThrottledPlayer } from '../../../../state/player/use-player';
 import { useReason } from '../../../../ui/actions/by-hand/use-reason';
 import { NoticeLine } from '../../../../ui/caption/notice-line';
+import { SpokenClaim } from '../../../../ui/caption/spoken-claim';
+import { LiveText } from '../../../../ui/controls/live-text';
 import { useStoryMeasures, useToldRun } from '../../../../ui/layout/use-story';
 import { sayingOf } from '../../../../ui/stage/saying';
 import { Phrases } from '../lesson/prose';
+import { spokenText } from './spoken-text';
 import { StopLine } from './stop-line';
 import { isOnlyHeartbeats, progressIn } from './stretch-player';
 
@@ -26,6 +29,9 @@ interface StopHeadlineProps {
 
 /** Whether a headline waits until the picture is at its end. A reader has the text beside it, but an audience has only the headline. */
 export const HeadlineWaits = createContext(true);
+
+/** A preview is silent, because it changes with each key that its author types. */
+export const IsSpoken = createContext(true);
 
 /** It is called when the user reaches the goal of a `try`. */
 export const OnGoalReached = createContext<((stop: PerformedStop) => void) | null>(null);
@@ -57,6 +63,7 @@ export function StopHeadline({ stop, isTurned, line = [] }: StopHeadlineProps): 
   // The last reason before a question could answer it.
   const isAsked = isAsking(stop, isTurned) && scene === at(telling.scenes, telling.scenes.length - 1);
   const hasReason = measures.kind === 'projector' && small === says && !isAsked;
+  const spoken = isOwn ? says : line.length > 0 ? spokenText(line) : small === large ? '' : small;
   return (
     <header className="stop-headline" data-progress={progress}>
       <h2 key={large} className={`fits-${sayingOf(large, '', measures).claimFit}`} data-testid="stop-headline">
@@ -78,6 +85,12 @@ export function StopHeadline({ stop, isTurned, line = [] }: StopHeadlineProps): 
           {small === large ? '' : small}
           {hasReason && <span data-testid="stop-reason"> {because}</span>}
         </p>
+      )}
+      {use(IsSpoken) && (
+        <>
+          <LiveText text={isOwn ? '' : `${large} ${run}`.trim()} />
+          <SpokenClaim text={spoken} reason={isOwn || (hasReason && line.length === 0) ? because : ''} />
+        </>
       )}
     </header>
   );

@@ -12,6 +12,7 @@ import { isMoving } from '../../../../state/player/playback/is-moving';
 import { usePlayer, usePlayerStore } from '../../../../state/player/use-player';
 import { HandSwitch } from '../../../../ui/actions/by-hand/hand-switch';
 import { Button } from '../../../../ui/controls';
+import { returnsFocus } from '../../../../ui/controls/return-focus';
 import { useToldRun } from '../../../../ui/layout/use-story';
 import { outlines, Sign } from '../../../../ui/views/time/time-buttons';
 import { usePlayhead } from '../../../../ui/views/time/use-playhead';
@@ -70,7 +71,7 @@ export function StretchControls({ stretch, isOpen, takesActs, reset }: StretchCo
       />
       {takesActs && (isDriven || isByHand(stretch.trace.head.world)) && <HandSwitch />}
       {progress === 'own' ? (
-        <Button kind="primary" data-testid="stop-reset" onClick={reset}>
+        <Button ref={returnsFocus} kind="primary" data-testid="stop-reset" onClick={reset}>
           {t(isOpen ? 'study.again' : 'course.lesson.back')}
         </Button>
       ) : (

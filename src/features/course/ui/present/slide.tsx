@@ -18,6 +18,7 @@ import { StopPicture } from '../picture/stop-picture';
 import { progressIn } from '../picture/stretch-player';
 import type { LessonTalkProps } from './lesson-talk';
 import { Fitted, SlideText } from './slide-text';
+import { SpokenSlide } from './spoken-slide';
 
 interface SlideProps extends Omit<LessonTalkProps, 'move'> {
   readonly stop: PerformedStop;
@@ -66,6 +67,9 @@ export function Slide({
         {positionAfter(lesson, position, 1) === null && <span>{t('course.talk.end')}</span>}
         <span className="slide-audience">{audience?.head}</span>
       </header>
+      {!isPreview && !audience?.instead && (
+        <SpokenSlide stop={stop} position={position} slideCount={lesson.stops.length} />
+      )}
       <PagesAhead lesson={lesson} at={position.stop} />
       {audience?.instead ||
         (stop.kind === 'slide' && stop.page !== undefined ? (

@@ -1,0 +1,136 @@
+import { linkTo } from '../src/features/practice/model/assignment-link';
+import { homeworkOf } from '../src/features/practice/model/homework';
+import { claim, leaders, openPage, toEnd, whenIndexed } from './ensemble-page';
+import { expect, test } from './test';
+import { activate, listen, tabTo } from './without-sight';
+
+const button = (within, name) => within.getByRole('button', { name });
+
+test('the first stop of Play leads to Kill, and the act and each step are spoken', async ({ page }) => {
+  const heard = await listen(page);
+  await openPage(page, { moves: true });
+  await page.keyboard.press('Tab');
+  await expect(button(page, 'Go to the cluster’s buttons')).toBeInViewport({ ratio: 1 });
+  await page.keyboard.press('Enter');
+  await expect(button(page, 'Kill the leader')).toBeFocused();
+  // No time passes for the reader, so the last headline is always still being read.
+  await page.evaluate(() => Object.assign(performance, { now: () => 0 }));
+  await page.keyboard.press('End');
+  await page.keyboard.press('Enter');
+  await expect.poll(heard).toContain('S5 dies.');
+  for (const key of ['End', 'ArrowLeft', 'ArrowLeft']) await page.keyboard.press(key);
+  const reason = await page.getByTestId('reason').textContent();
+  expect(reason).not.toBe('');
+  await expect.poll(heard).toContain(`${await claim(page).textContent()} ${reason}`);
+});
+
+test('character keys stay off after a reload, and the search leads back to their switch', async ({ page }) => {
+  const toggle = page.getByRole('checkbox', { name: 'Use single letters' });
+  await openPage(page);
+  await page.keyboard.press('?');
+  await tabTo(toggle);
+  await page.keyboard.press(' ');
+  await openPage(page);
+  await toEnd(page);
+  await page.keyboard.press('k');
+  await expect(leaders(page)).toHaveCount(1);
+  await activate(button(page, 'Ask or find'));
+  await page.keyboard.type('keys');
+  await expect(page.getByRole('dialog').getByRole('option').first()).toContainText(/keys/i, whenIndexed);
+  await page.keyboard.press('Enter');
+  await expect(toggle).not.toBeChecked();
+  await toggle.press(' ');
+  await page.keyboard.press('Escape');
+  await expect(toggle).toHaveCount(0);
+  await page.keyboard.press('k');
+  await expect(leaders(page)).toHaveCount(0);
+});
+
+test('a student finishes a lesson, and each stop leads to its own picture and back', async ({ page }) => {
+  const heard = await listen(page);
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('/#lesson=figure-8');
+  const picture = page.getByRole('region', { name: 'Picture of this stop' });
+  await expect(picture).toBeVisible(whenIndexed);
+  await activate(button(page, 'Go to the content'), 'Shift+Tab');
+  for (const [stop, headline] of ['(a)', '(b)', '(c)', 'Can S5 win?', '(d)', '(e)', 'its own term'].entries()) {
+    if (stop === 3) {
+      await activate(button(page, 'Just show me'));
+      await expect(button(page, 'Yes. ✓')).toBeFocused();
+      await expect.poll(heard).toContain('S5 leads term 5.');
+    }
+    const link = button(page, 'Go to the picture').nth(stop);
+    await activate(link);
+    await expect.poll(heard).toContain(headline);
+    await tabTo(button(picture, /^S1 /));
+    await expect(picture.getByRole('heading')).toContainText(headline);
+    await activate(button(picture, 'Return to the text').first(), 'Shift+Tab');
+    await expect(link).toBeFocused();
+  }
+  const title = page.getByRole('heading', { level: 1 });
+  const finished = await title.textContent();
+  await activate(page.getByTestId('lesson-next'));
+  await expect(title).not.toHaveText(finished);
+  await expect(title).toBeFocused(whenIndexed);
+});
+
+test('a talk speaks its slides, and the answer only after the vote', async ({ page }) => {
+  const heard = await listen(page);
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('/#lesson=figure-8&stop=can-s5-win');
+  await page.getByTestId('lesson-present').dispatchEvent('click');
+  await expect.poll(heard).toMatch(/Slide 4 of 8\..*Can S5 win\?.*S1 loses power/s);
+  const pressUntil = (text: RegExp) =>
+    expect(async () => {
+      await page.keyboard.press('PageDown');
+      expect(await heard()).toMatch(text);
+    }).toPass({ intervals: [100], timeout: 30_000 });
+  await pressUntil(/A: No\..*B: Yes\./);
+  expect((await heard()).split('A: No.')[0]).not.toContain('The answer');
+  await pressUntil(/The answer is B: Yes\..*Slide 5 of 8\..*\(d\)/s);
+});
+
+test('a student answers each kind of task, and hands the homework in', async ({ page }) => {
+  const heard = await listen(page);
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const questions = ['who-leads', 'write-on-wrong-side', 'keep-or-switch', 'start-up-in-order', 'zxid-of-new-leader'];
+  const scenario = '---\nquestion: Make S2 lead.\nservers: 3\n---\nrun settled\nexpect leader S2\n';
+  const tasks = [...questions.map((name) => ({ id: `${name}/1` })), { id: 'goal', scenario }];
+  await page.goto(await linkTo(homeworkOf({ title: 'Week 3', tasks }), '/'));
+  const title = page.getByRole('heading', { level: 1 });
+  await tabTo(page.getByRole('textbox', { name: 'Your name' }));
+  await page.keyboard.type('Ann\n');
+  for (const [i, name] of questions.entries()) {
+    const position = page.getByText(`Question ${i + 1} of 6`);
+    await expect(position).toBeVisible();
+    await expect(title).toBeFocused();
+    await expect(title).toHaveAccessibleDescription(/\w/);
+    if (name === 'write-on-wrong-side')
+      await expect(page.getByRole('group', { name: 'The network is split' })).toBeVisible();
+    if (name === 'keep-or-switch')
+      expect(await page.getByRole('main').ariaSnapshot()).toContain('The message is from S');
+    if (name === 'zxid-of-new-leader') {
+      await tabTo(page.getByRole('textbox', { name: 'Type your answer.' }));
+      await page.keyboard.type('5.1\n');
+    }
+    // A task can ask for a reason, for several decisions, or for all options in order.
+    const open = page.getByTestId('study-option').and(page.getByRole('button', { pressed: false }));
+    while (await position.isVisible()) await activate(open.first());
+  }
+  await expect(title).toHaveText('Make S2 lead.');
+  await activate(button(page, /^S3 LEADING/), 'Shift+Tab');
+  await activate(button(page, /^Kill/));
+  await expect.poll(heard).toContain('S3 dies');
+  await activate(button(page, 'Start again'));
+  await expect(button(page, /^S\d /).and(page.locator(':focus'))).toHaveCount(1);
+  await page.keyboard.press('k');
+  await page.keyboard.press('End');
+  await activate(button(page, 'This run is my answer'));
+  await expect(page.getByRole('heading', { name: 'Ready to hand in?' })).toBeFocused();
+  await activate(button(page, 'Hand in'));
+  await expect(page.getByRole('heading', { name: 'Paste this code' })).toBeFocused();
+  await expect(title).toHaveAccessibleDescription(/This page sends nothing/);
+  await tabTo(page.getByRole('textbox', { name: 'Ann' }));
+  await expect(page.getByRole('img', { name: 'No answer' })).toHaveCount(0);
+  await expect(page.getByRole('listitem').last().getByRole('img')).toHaveText('✓');
+});
