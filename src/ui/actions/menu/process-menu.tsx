@@ -15,6 +15,7 @@ import type { AnyAct } from './menu-items';
 import { MenuRows } from './menu-rows';
 import { clockItems, firingItems, lifeItems, peerItems, plainDiskItems } from './process-items';
 import { VariableList } from './variable-list';
+import './process-menu.css';
 
 export interface ProcessMenuProps {
   readonly process: Process<ProtocolTypes>;
@@ -48,7 +49,7 @@ export function ProcessMenu({ process, world, variables, anchor, perform, close 
   if (areLinksShown)
     return (
       <Menu {...menu}>
-        <section key="links" ref={focusFirst}>
+        <section className="process-menu" key="links" ref={focusFirst}>
           <h2>{t('hands.links', { name })}</h2>
           <MenuRows items={peerItems(world, process)} perform={perform} />
           {!hasScissors(player) && split}
@@ -59,7 +60,7 @@ export function ProcessMenu({ process, world, variables, anchor, perform, close 
   const more = isWorkbench ? clockItems(process) : hasDisk ? plainDiskItems(process) : [];
   return (
     <Menu {...menu}>
-      <section>
+      <section className="process-menu">
         <h2>{name}</h2>
         {variables && <VariableList variables={variables} isOnDisk={!isRunning(process)} />}
         {story.moreVerbs?.(process, world).map(({ says, did, command }) => (

@@ -29,10 +29,20 @@ const [usualSize, smallest] = [19, 12];
 export const roomyHeight = 16;
 
 export function frameOf(sheet: Sheet, box: Size, leastText: number): Frame {
+  if (leastText > 0 && leastText <= usualSize && box.width < 560) return narrow(sheet, box);
   if (leastText <= usualSize)
     return box.width >= 1100 ? sideBySide(sheet, box) : stacked(sheet, box, box.width < 800 ? 15 : 17);
   const arrange = box.height >= roomyHeight * leastText ? stacked : withUsedFields;
   return { ...arrange(sheet, box, leastText), smallest: leastText };
+}
+
+/** The title, the source and three lines of code. */
+const leastCard = 125;
+
+/** In a low box, long lists of variables would leave the handler no room. */
+function narrow(sheet: Sheet, box: Size): Frame {
+  const whole = stacked(sheet, box, 15);
+  return whole.card.height >= leastCard ? whole : withUsedFields(sheet, box, 15);
 }
 
 function sideBySide({ event, process }: Sheet, { width, height }: Size): Frame {

@@ -1,4 +1,4 @@
-import { type JSX, use } from 'react';
+import { type CSSProperties, type JSX, use } from 'react';
 import { preferredLanguage } from '../../../engine/i18n/languages';
 import { useWords } from '../../../engine/i18n/use-words';
 import { joinedClients } from '../../../engine/runs/joined-clients';
@@ -15,7 +15,7 @@ import { canvasIn, scrollingCanvasIn } from './canvas-in';
 import { ClientOffer } from './client-offer';
 import { LiveSheet } from './live-sheet';
 import { loadInside } from './load-inside';
-import type { ListedSheet } from './sheet';
+import { canvases, type ListedSheet } from './sheet';
 import { shownSheet } from './shown-sheet';
 import './inside.css';
 
@@ -41,11 +41,16 @@ export function InsideView({ box: { width, height }, sheet: pinned, isEditable =
   const lacking = pinned || hasClient ? undefined : clientSheets.find(({ id }) => id === chosen);
   const shown = (lacking ?? sheet).id;
   const runId = usePlayer(({ scenario }) => scenario.id);
-  const { kind, smallestFont } = useStoryMeasures();
+  const { kind, smallestFont, isHandheld, margin } = useStoryMeasures();
   const font = kind === 'projector' ? 24 : 18;
   const isPhone = kind === 'phone' && smallestFont === undefined;
+  // In half of a small phone, a sheet needs the margins too.
+  const bleed = isHandheld && width < canvases.narrow.width ? margin : 0;
   const beside = canvasIn(width - column.width * font, height);
-  const below = (isPhone ? scrollingCanvasIn : canvasIn)(width, pinned ? height : height - row.height * font);
+  const below = (isPhone ? scrollingCanvasIn : canvasIn)(
+    width + 2 * bleed,
+    pinned ? height : height - row.height * font,
+  );
   const isBeside = !pinned && beside.textSize > below.textSize;
   const isMenu = isBeside ? height < column.height * font : width < row.width * font;
   const grid = isBeside ? `100% / ${column.width}em 1fr` : `${pinned ? '' : `${row.height}em`} 1fr / 100%`;
@@ -54,7 +59,7 @@ export function InsideView({ box: { width, height }, sheet: pinned, isEditable =
       className={isBeside ? 'inside is-beside' : 'inside'}
       data-testid="inside"
       data-sheet={shown}
-      style={{ fontSize: `calc(${font} * var(--u))`, gridTemplate: grid }}
+      style={{ fontSize: `calc(${font} * var(--u))`, gridTemplate: grid, '--bleed': bleed } as CSSProperties}
     >
       {!pinned && (
         <SheetList sheets={[...sheets, ...clientSheets]} shown={shown} isAuto={chosen !== shown} isMenu={isMenu} />

@@ -7,6 +7,7 @@ import { currentTrace } from '../../../engine/runs/selectors';
 import { textWidth } from '../../../engine/text/text-width';
 import { usePlayer } from '../../../state/player/use-player';
 import { Button, Check } from '../../controls';
+import { useStoryMeasures } from '../../layout/use-story';
 import { keepFocus } from '../fill-button';
 import { nameWidth } from './columns';
 import { changeLaneChoice, laneChoiceOf, useLaneChoice } from './lane-choice';
@@ -18,7 +19,9 @@ export interface Offer {
   readonly hiddenLanes: readonly LaneMembers[];
 }
 
-export const choicesHeight = 19;
+/** The height of their own line. A finger needs more than a mouse. */
+export const useChoicesHeight = (): number => (useStoryMeasures().isHandheld ? 40 : 19);
+
 /** For the box or the plus of a control, and the gap after it. */
 const aroundLabel = 26;
 
@@ -33,6 +36,7 @@ export const choicesWidth = ({ canShareLane, hiddenLanes }: Offer, t: Translate)
 export function Choices({ canShareLane, hiddenLanes, left }: Offer & { readonly left: number | null }): JSX.Element {
   const t = useWords();
   const setup = usePlayer((state) => currentTrace(state).setup);
+  const choicesHeight = useChoicesHeight();
   const { hidden, showsAll, showsEachServer } = useLaneChoice(setup);
   return (
     <div

@@ -8,7 +8,7 @@ import type { ViewProps } from '../../layout/box';
 import { type Room, useRoom } from '../../layout/use-room';
 import { useStoryMeasures } from '../../layout/use-story';
 import { useLeastText } from '../use-least-text';
-import { Choices, choicesHeight, choicesWidth, type Offer } from './choices';
+import { Choices, choicesWidth, type Offer, useChoicesHeight } from './choices';
 import { columnsIn, placeAmongNames, scrollBar } from './columns';
 import { useLaneChoice } from './lane-choice';
 import { LiveDiagram } from './live-diagram';
@@ -62,6 +62,7 @@ function MessagesInRoom({ box, isFull, stretch, room }: ViewProps & { readonly r
   const { kind, smallestFont } = useStoryMeasures();
   // Below the stage of a projector or of half of one, a line for the switches would take one of four rows.
   const isTight = (kind === 'projector' || smallestFont !== undefined) && !isFull && choice === usualChoice;
+  const choicesHeight = useChoicesHeight();
   const hasOwnLine = left === null && !isTight;
   const height = room.height / zoom - (hasOwnLine ? choicesHeight : 0) - (columns.width > width ? scrollBar : 0);
   const props = { ...laidOut, width, height, zoom };

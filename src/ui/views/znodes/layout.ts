@@ -70,7 +70,8 @@ export function layoutOf(tree: ZnodeTree, room: Room, wishes: Wishes | null, t: 
   return layoutOfRows(tree, outline, [...outline.rows.keys()], t);
 }
 
-export function outlineOf(tree: ZnodeTree, room: Room, wishes: Wishes | null): Outline {
+/** A row has at least `leastRow` pixels, even if the tree must scroll then. */
+export function outlineOf(tree: ZnodeTree, room: Room, wishes: Wishes | null, leastRow = 0): Outline {
   const grid = gridOf(tree, room);
   const { scale, lines } = grid;
   const rows = folded(tree, lines * grid.halves, wishes ?? noWishes, wishes !== null);
@@ -79,7 +80,7 @@ export function outlineOf(tree: ZnodeTree, room: Room, wishes: Wishes | null): O
   const inFirst = halves === 1 ? count : lines;
   const width = room.width / scale / halves;
   const depth = rows.reduce((most, { stems }) => Math.max(most, stems.length), 0);
-  const pitch = Math.max(pitches.least, Math.min(pitches.most, room.height / scale / (inFirst + 1)));
+  const pitch = Math.max(pitches.least, leastRow / scale, Math.min(pitches.most, room.height / scale / (inFirst + 1)));
   return { rows, inFirst, scale, width, pitch, indent: Math.min(22, width / 4 / depth) };
 }
 

@@ -3,6 +3,7 @@ import { useWords } from '../../../engine/i18n/use-words';
 import type { ProcessId } from '../../../engine/kernel/ids';
 import type { TreeServer, Znodes, ZnodeTree } from '../../../engine/kernel/znodes';
 import { type Room, useRoom } from '../../layout/use-room';
+import { useStoryMeasures } from '../../layout/use-story';
 import { useViewport } from '../../panels/use-viewport';
 import { IsAsking } from '../../stage/ring';
 import { EditLine } from './edit/edit-line';
@@ -27,12 +28,14 @@ interface LiveTreeProps {
 const unmeasured: Room = { width: 800, height: 240, textSize: fontSize };
 /** The rows move closer to make this much room for a form or an answer. */
 const editLineEms = 1.7;
+const touchTarget = 40;
 
 /** A tree in which the user opens znodes, and the details of the chosen one. */
 export const LiveTree = memo(function LiveTree({ znodes, tree, isEditable, selected, wanted }: LiveTreeProps) {
   const t = useWords();
   // A Stat, or the server that has a watch, can be the answer to a question.
   const isAsking = use(IsAsking);
+  const leastRow = useStoryMeasures().isHandheld ? touchTarget : 0;
   const activeId = useId();
   const frame = useRef<HTMLDivElement>(null);
   const room = useRoom(frame) ?? unmeasured;
@@ -45,8 +48,8 @@ export const LiveTree = memo(function LiveTree({ znodes, tree, isEditable, selec
   const outline = useMemo(() => {
     const shown = new Set([chosenId, editedPath, sentPath].flatMap((path) => path ?? []));
     const height = room.height - (editedPath === undefined ? 0 : editLineEms * room.textSize);
-    return outlineOf(tree, { ...room, height }, { ...wishes, shown });
-  }, [tree, room, wishes, chosenId, editedPath, sentPath]);
+    return outlineOf(tree, { ...room, height }, { ...wishes, shown }, leastRow);
+  }, [tree, room, wishes, chosenId, editedPath, sentPath, leastRow]);
   const { rows } = outline;
   const chosenIndex = useMemo(() => rows.findIndex(({ id }) => id === chosenId), [rows, chosenId]);
   const editedIndex = useMemo(() => nearestRow(rows, editedPath), [rows, editedPath]);
