@@ -1,5 +1,6 @@
 import { violationsIn } from './accessibility';
 import { openPage, stepNumber, toEnd } from './ensemble-page';
+import { upright } from './phones';
 import { expect, test } from './test';
 
 test('the logs follow the run, and shrink on a phone', async ({ page }) => {
@@ -19,7 +20,7 @@ test('the logs follow the run, and shrink on a phone', async ({ page }) => {
   await expect(logs.getByRole('rowheader', { name: /^S5.*cut off/ })).toBeVisible();
   expect(await violationsIn(page, { part: '.logs' })).toEqual([]);
 
-  await page.setViewportSize({ width: 390, height: 844 });
+  await page.setViewportSize(upright.viewport);
   await expect(follower).toHaveCount(6);
   for (const slot of [1, 2, 3, 4]) await logs.getByRole('button', { name: `Show entry ${slot}` }).press('Enter');
   // Now the arrow keys belong to the table.

@@ -1,4 +1,5 @@
 import { violationsIn } from './accessibility';
+import { upright } from './phones';
 import { expect, test } from './test';
 
 test('a lecturer reads, scrolls, explains and presents the messages of an election', async ({ page }) => {
@@ -105,7 +106,7 @@ test('each column stands under its card, also after a cut', async ({ page }) => 
 });
 
 test.describe('in Chinese', () => {
-  test.use({ locale: 'zh-CN', viewport: { width: 390, height: 844 } });
+  test.use({ ...upright, locale: 'zh-CN' });
 
   test('a phone shows a whole stop, and the next question without its answer', async ({ page }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });

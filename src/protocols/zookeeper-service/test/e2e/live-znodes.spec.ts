@@ -1,6 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import { violationsIn } from '../../../../../e2e/accessibility';
 import { openFile, openPage, pressInHeader, server, showView } from '../../../../../e2e/ensemble-page';
+import { tapInSight, upright } from '../../../../../e2e/phones';
 import { expect, test } from '../../../../../e2e/test';
 
 test.use({ actionTimeout: 30_000 });
@@ -86,30 +87,30 @@ test('a newcomer changes the tree, lets a lock expire, and sends that as a link'
 });
 
 test.describe('on a phone', () => {
-  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
+  test.use(upright);
 
   test('the search leads to zkCli, and a finger reaches any of 10,000 znodes', async ({ page }, info) => {
     await openPage(page);
-    await page.getByTestId('open-picker').tap();
+    await tapInSight(page.getByTestId('open-picker'));
     await page.getByTestId('find').fill('zkCli');
-    await page.getByTestId('find-overview-console').tap();
+    await tapInSight(page.getByTestId('find-overview-console'));
     await expect(page.getByTestId('console-prompt')).toBeFocused();
-    await page.getByTestId('console').getByRole('button', { name: 'Close' }).tap();
+    await tapInSight(page.getByTestId('console').getByRole('button', { name: 'Close' }));
 
     const file = info.outputPath('many.txt');
     await writeFile(file, '---\nservers: 3\nclients: 1\nznodes: {/many: {children: 10000}}\n---\nrun settled\n');
     await openFile(page, file);
     await expect(server(page, 'C1')).toBeVisible();
     await page.keyboard.press('End');
-    await page.getByRole('treeitem', { name: /more$/ }).tap();
+    await tapInSight(page.getByRole('treeitem', { name: /more$/ }));
     await page.getByRole('tree').evaluate((tree) => tree.scrollTo(0, tree.scrollHeight / 2));
     const row = page.locator('[data-znode="/many/n-0000005001"]');
     await expect(row).toBeInViewport();
     expect(await page.getByRole('treeitem').count()).toBeLessThan(40);
-    await row.tap();
-    await row.getByRole('button', { name: 'Set' }).tap();
+    await tapInSight(row);
+    await tapInSight(row.getByRole('button', { name: 'Set' }));
     await row.getByLabel('Data').fill('far');
-    await row.getByRole('form').getByRole('button', { name: 'Set' }).tap();
+    await tapInSight(row.getByRole('form').getByRole('button', { name: 'Set' }));
     await expect(row.getByTestId('znode-answer')).toBeInViewport();
     await expect(row).toContainText('changed /many/n-0000005001', { timeout: 30_000 });
   });

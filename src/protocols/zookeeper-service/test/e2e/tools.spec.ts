@@ -1,6 +1,7 @@
 import { violationsIn } from '../../../../../e2e/accessibility';
 import { inWorkbench, stage, toEnd } from '../../../../../e2e/ensemble-page';
 import { chooseFigure, openExport, saved } from '../../../../../e2e/export-files';
+import { upright } from '../../../../../e2e/phones';
 import { expect, test } from '../../../../../e2e/test';
 
 test.use(inWorkbench);
@@ -52,7 +53,7 @@ test.describe('on the story page', () => {
   test.use({ storageState: undefined });
 
   test('after a wrong answer, both runs show their trees', async ({ page }) => {
-    await page.setViewportSize({ width: 390, height: 844 });
+    await page.setViewportSize(upright.viewport);
     await page.goto('/#study');
     await page.getByTestId('question-kinds-of-znodes').getByRole('button').first().click();
     await page.getByTestId('study-claim').waitFor();
@@ -87,7 +88,7 @@ test('the panels, the history and zoo.cfg are accessible, and a wrong zoo.cfg is
     await page.locator(`#inspector-tab-${tab}`).click();
     expect(await violationsIn(page, { part: '[data-testid=inspector]' }), tab).toEqual([]);
   }
-  await page.setViewportSize({ width: 390, height: 844 });
+  await page.setViewportSize(upright.viewport);
   await page.getByTestId('open-menu').click();
   await expect(page.getByTestId('tool-consistency')).toHaveText('Consistency1');
   await page.getByTestId('tool-consistency').click();
