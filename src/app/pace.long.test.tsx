@@ -3,24 +3,30 @@ import { beforeAll, describe, expect, it, vi } from 'vitest';
 import { entries } from '../cli/entries';
 import { shippedScenarios } from '../cli/shipped';
 import { foundId } from '../engine/findings/found-id';
+import { createTranslator } from '../engine/i18n/translator';
+import { toArray } from '../engine/kernel/vector';
 import { ownId } from '../engine/runs/start/own-id';
 import { reopen } from '../engine/sharing/reopen';
 import { savedRunOf } from '../engine/sharing/save-run';
+import { secondAt } from '../engine/story/reading';
 import { createPage } from '../state/page/create-page';
 import { openLink } from '../state/page/open-link';
 import { playAlone } from '../state/page/open-tab';
 import { returnToRun } from '../state/page/return-to-run';
 import { startOver } from '../state/page/start-over';
+import { mainButton } from '../state/page/suggestion';
 import { nextQuestion } from '../state/page/what-next';
 import { liveCluster } from '../state/player/live/live-fixture';
 import { sourceOf } from '../state/player/source-fixture';
 import { tooBrief, watchHeadlines } from '../state/player/story/headlines-fixture';
 import { playsQuickly } from '../state/player/story/pace';
-import { headlineScene } from '../state/player/story/played-run';
-import { currentScene } from '../state/player/story/told-run';
+import { headlineScene, playedRun, quickRun } from '../state/player/story/played-run';
+import { currentScene, toldRun } from '../state/player/story/told-run';
 import { Speed } from '../ui/band/speed';
 import { ask, askedClaim, openQuestion, stopAsking } from '../ui/caption/asking';
 import { markupIn } from '../ui/page/page-fixture';
+import { runClock } from '../ui/stage/flight-clock';
+import { createClockSelector } from '../ui/stage/use-flight-clock';
 import { tabRuns } from './protocol-tabs';
 
 const scenarios = shippedScenarios()
@@ -57,6 +63,35 @@ describe('the run of a tab', () => {
       expect(tooBrief(headlines)).toEqual([]);
       startOver(cluster.page);
     }
+  });
+
+  it.each(tabRuns)('sends a message within half a second, under its opening sentence: %s', (id) => {
+    const { get } = visit(id);
+    get().play();
+    const { telling, reading, keys, opening } = quickRun(get());
+    const sent = Math.min(
+      ...toArray(telling.flights).flatMap(({ sentAt, tokens }) =>
+        sentAt >= get().playhead && tokens.length > 0 ? sentAt : [],
+      ),
+    );
+    expect(secondAt(reading, sent) - secondAt(reading, get().playhead)).toBeLessThan(0.5);
+    expect(keys.findLast(({ at }) => at <= sent).step).toBeLessThanOrEqual(opening.step);
+  });
+
+  it.each([
+    ['main-job', 'en', /your turn: kill/i],
+    ['main-job', 'zh-CN', /轮到你了/],
+    ['raft-healthy', 'en', /your turn: kill/i],
+    ['raft-healthy', 'zh-CN', /轮到你了/],
+  ])('invites the kill within 6 seconds: %s, %s', async (id, language, invitation) => {
+    const { get, page, watch } = visit(id);
+    page.getState().setLanguage(language);
+    get().play();
+    const isInviting = (state) => invitation.test(createTranslator(language)(headlineScene(state).claim.says));
+    expect(await watch(30, isInviting)).toBeLessThan(6);
+    expect(mainButton(get())).toBe('kill');
+    get().command('crash leader');
+    expect(await watch(3, isInviting)).toBe(3);
   });
 
   it('begins with the sentence of the first picture, which is paused', () => {
@@ -123,6 +158,19 @@ it('an own cluster is quick, but no counterexample, talk or lesson is', () => {
   expect([get().command('crash leader'), isQuick()]).toEqual([true, false]);
   for (const options of [{ isTalk: true }, { isLive: false }])
     expect(visit('main-job', new Map(), options).isQuick()).toBe(false);
+});
+
+it.each([
+  ['a talk', { isTalk: true }, 'off'],
+  ['a lesson or an embed', { isLive: false }, 'off'],
+  ['"Explain every step"', {}, 'on'],
+])('in %s, an election has the clock of exports, and its messages follow that clock', (_, options, explain) => {
+  const { get } = visit('main-job', new Map([['explain', explain]]), options);
+  get().toEnd();
+  get().command('crash leader');
+  get().pause();
+  expect(playedRun(get())).toBe(toldRun(get()));
+  expect(createClockSelector()(get())).toBe(runClock);
 });
 
 it('the next visit remembers "Explain every step"', () => {

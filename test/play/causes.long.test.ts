@@ -27,6 +27,8 @@ import { clusterOf } from './cluster';
 const missedWrite = 'crash S4; S5 create /a; run settled; crash S5; start S4';
 const rivals = 'timer S1 electionTimeout in 0ms; timer S2 electionTimeout in 0ms';
 const longValue = 'w'.repeat(12);
+const threePhase = (variant) => `protocol: three-phase-commit; config: {variant: ${variant}}`;
+const diesAfter = (answer) => `C transfer 10; run until P1 sends ${answer}; crash C`;
 const cases = [
   ['servers: 5', 'crash S5', 'best', 'S3: id 4 > 3; same epoch, same zxid'],
   ['servers: 3', 'crash S3', 'counted', 'S1: id 2 > 1; same epoch, same zxid'],
@@ -61,6 +63,10 @@ const cases = [
     'C: Yes (8 of 9) ? (P3: no answer)',
   ],
   ['protocol: three-phase-commit', 'C transfer 10', 'commit', 'C: PreCommit ACK (P1) ACK (P2) ACK (P3)'],
+  [threePhase('book'), diesAfter('ACK'), 'timer.commit', 'P1: timeout (has PreCommit) → commit'],
+  [threePhase('book'), diesAfter('VOTE'), 'timer.abort', 'P1: timeout (no PreCommit) → abort'],
+  [threePhase('book, recovery: ask'), diesAfter('ACK'), 'asks', 'P1: timeout → ask; got no decision'],
+  [threePhase('skeen'), diesAfter('VOTE'), 'takesOver', 'P1: timeout → take over; got no decision'],
   ['protocol: saga', 'O order 4', 'refused', 'A: balance 100 (had) < 120 (needed)'],
   ['protocol: saga', 'O order 4', 'compensated', 'S: stock 1 → 5; gave 4 back'],
 ];
@@ -158,6 +164,8 @@ describe('the cause of a vote', () => {
   ])('stays in a pause only while its key sentence would: %s', (kind, shows) => {
     const { player } = stoppedAt('servers: 5', 'crash S5', kind);
     player.getState().setExplaining(false);
+    player.getState().previousScene();
+    player.getState().nextScene();
     expect(markupIn(createPage(player), createElement(StoryStage)).includes(spoken)).toBe(shows);
   });
 

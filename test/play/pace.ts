@@ -19,11 +19,20 @@ export function hastySentences(state: PlayerState): readonly string[] {
   return [...brief, ...acts].map(({ step, claim }) => `step ${step}: no time for: ${t(claim.says)}`);
 }
 
+export interface FlightTime {
+  readonly seconds: number;
+  /** Whether it can change the vote on a card. */
+  readonly isBallot: boolean;
+}
+
 /** For how many seconds each message with news flies, unless something has held it up beyond the longest latency. */
-export function flightTimes(state: PlayerState): readonly number[] {
-  const { telling, reading } = quickRun(state);
+export function flightTimes(state: PlayerState): readonly FlightTime[] {
+  const { telling, reading, changes } = quickRun(state);
   const [, longest] = currentTrace(state).setup.timing.latency;
   return toArray(telling.flights)
     .filter(({ tokens, sentAt, at }) => tokens.length > 0 && at - sentAt <= longest)
-    .map(({ sentAt, at }) => secondAt(reading, at) - secondAt(reading, sentAt));
+    .map(({ sentAt, at, tokens }) => ({
+      seconds: secondAt(reading, at) - secondAt(reading, sentAt),
+      isBallot: changes.length > 0 && tokens[0].form === 'vote',
+    }));
 }

@@ -16,4 +16,6 @@ export interface KeySentence<Kind extends string = string> {
   saysUnusual?(claim: Claim): StorySentence | null;
   /** The whole claim stays true during what it covers. A story that ends there rests on it, and not on a routine claim. */
   readonly isOutcome?: true;
+  /** Its waits and messages hurry, so that it shows about as long as it takes to read it. */
+  readonly isBrief?: true;
 }

@@ -28,9 +28,11 @@ export interface Story<P extends ProtocolTypes> {
   /** Whom this process takes for its leader, coordinator or server, rightly or not. The page draws a wire between the two. */
   follows?(process: Running<P>, world: World<P>): ProcessId | null;
   /** What the card of a running process says. Without it, the card has the words of its place. */
-  face?(process: Running<P>, world: World<P>, milestones: Past<P>['milestones']): Face;
+  face?(process: Running<P>, world: World<P>, milestones: Past<P>['milestones'], steps?: Past<P>['steps']): Face;
   /** The same for a paused or dead process. With null, its card only says that. */
   stoppedFace?(process: Process<P>, world: World<P>, milestones: Past<P>['milestones']): Face | null;
+  /** Why the step between these worlds has changed the vote on a card. */
+  changedVoteCause?(process: ProcessId, before: World<P>, after: World<P>): Cause | undefined;
   /** The timer that a process waits on. It must be running. */
   ring?(process: Process<P>, world: World<P>): Ring | null;
   /** What a message will change. Empty for heartbeats, and for messages that the page does not show. */

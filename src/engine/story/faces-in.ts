@@ -15,10 +15,14 @@ export function facesIn(
     trace.milestones,
     lowerBound(trace.milestones, ({ at }) => at > world.now),
   );
+  const steps = take(
+    trace.steps,
+    lowerBound(trace.steps, ({ at }) => at > world.now),
+  );
   return world.processes.map((process) => {
     const place = story.place(process, world);
     const isUp = isRunning(process) && place.life === 'up';
-    const own = isUp ? story.face?.(process, world, reached) : story.stoppedFace?.(process, world, reached);
+    const own = isUp ? story.face?.(process, world, reached, steps) : story.stoppedFace?.(process, world, reached);
     if (own) return own;
     // In a protocol with logs, a disk begins with its term or epoch.
     const era = story.logs === undefined ? undefined : place.kept?.[0];

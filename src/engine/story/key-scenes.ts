@@ -12,6 +12,7 @@ export interface KeyScene extends Scene {
   /** The scenes that pass without their sentences. */
   readonly covered: readonly Scene[];
   readonly isOutcome: boolean;
+  readonly isBrief: boolean;
 }
 
 /** With a rule off or a rule of the user, no step is routine. */
@@ -38,6 +39,7 @@ export function keyScenes(scenes: Iterable<Scene>, table: KeySentences): readonl
       whole: scene,
       covered: [],
       isOutcome: covering?.isOutcome === true,
+      isBrief: row?.isBrief === true && claim.tone === 'plain',
     });
   }
   return keys;

@@ -34,9 +34,14 @@ export function withNotes(telling: Telling, notes: readonly SaidNote[]): Telling
   return { ...telling, scenes: vectorOf(scenes) };
 }
 
-/** Leaves out notes such as “Now it is your turn: kill the leader.” Nobody can do that on paper. */
-export const onPaper = <T extends { readonly text: { readonly en?: string } }>(notes: readonly T[]): readonly T[] =>
-  notes.filter(({ text }) => !/\byour turn\b/i.test(text.en ?? ''));
+type WithText = { readonly text: { readonly en?: string } };
+
+/** Whether a note asks the user to act: “Now it is your turn: kill the leader.” */
+export const isInvitation = ({ text }: WithText): boolean => /\byour turn\b/i.test(text.en ?? '');
+
+/** Leaves out the invitations, because nobody can act on paper. */
+export const onPaper = <T extends WithText>(notes: readonly T[]): readonly T[] =>
+  notes.filter((note) => !isInvitation(note));
 
 /** The kind of a claim that a note has replaced. */
 const noteKind = 'note';

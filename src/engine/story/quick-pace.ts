@@ -1,10 +1,12 @@
 import type { Instant } from '../kernel/ids';
 import { lowerBound, slice } from '../kernel/vector';
 import { type Busy, busyIn, overlaps } from './busy-times';
+import type { ChangedVote } from './changed-votes';
 import { type KeyScene, restingScene } from './key-scenes';
 import { type Interval, idleAbove, type Leg, legsOfScene, roundsOf } from './pacing';
 import type { PacedReading, ReadingTime } from './reading';
 import type { Telling } from './telling';
+import { lengthened, lengthenedInMotion, shortened, type TimedLeg, withTimeForVotes } from './timed-legs';
 
 /** The seconds of a message with a usual latency. */
 export const flightSeconds = 0.9;
@@ -21,34 +23,38 @@ const waitShare = 0.5;
 export interface QuickRun {
   readonly telling: Telling;
   readonly keys: readonly KeyScene[];
+  readonly changes?: readonly ChangedVote[];
   /** Where the page opens the run. The sentence that shows there gets its time from then on. */
   readonly start?: number;
+  /** Whether the first message after `start` leaves at once. */
+  readonly opensInMotion?: boolean;
   readonly end: Instant;
   /** A normal latency. */
   readonly usual: number;
 }
 
-export interface TimedLeg extends Leg {
-  readonly seconds: number;
-  /** Whether neither a message nor a heartbeat flies. */
-  readonly isStill: boolean;
-}
-
-/** The clock that the messages set. Each key sentence still gets its time to read. */
-export function quickPace({ telling, keys, start = 0, end, usual }: QuickRun, timeOf: ReadingTime): PacedReading {
+/** The clock that the messages set. Each key sentence still gets its time to read, and each changed vote its time to be seen. */
+export function quickPace(run: QuickRun, timeOf: ReadingTime): PacedReading {
+  const { telling, keys, changes = [], start = 0, opensInMotion = false, end, usual } = run;
   const rounds = roundsOf(slice(telling.pulses), usual);
   const busy = busyIn(telling, usual);
   const gaps = keys.map((key, i) => gapsIn({ from: key.at, to: keys[i + 1]?.at ?? end }, telling));
-  const legs = keys.flatMap((key, i) => {
+  const toRead = (key: KeyScene): number => Math.max(shortestSentence, timeOf(key));
+  const hurried = keys.map((key, i) => {
     const own = legsOfScene(gaps[i] ?? [], rounds, usual).flat();
-    const stays = i === keys.length - 1 && restingScene(key).claim.says === key.claim.says;
     const all = own.filter(({ from, to }) => to > from).map((leg) => timed(leg, busy, usual));
+    return key.isBrief ? shortened(all, toRead(key)) : all;
+  });
+  const spaced = withTimeForVotes(hurried, changes);
+  const legs = keys.flatMap((key, i) => {
+    const all = spaced[i] ?? [];
+    const stays = i === keys.length - 1 && restingScene(key).claim.says === key.claim.says;
     const skipped = Math.max(
       0,
       all.findIndex(({ from }) => from >= start),
     );
-    const least = stays ? shortestEnd : Math.max(shortestSentence, timeOf(key));
-    return [...all.slice(0, skipped), ...lengthened(all.slice(skipped), least)];
+    const lengthen = opensInMotion && all[skipped]?.from === start ? lengthenedInMotion : lengthened;
+    return [...all.slice(0, skipped), ...lengthen(all.slice(skipped), stays ? shortestEnd : toRead(key))];
   });
   const seconds = [0];
   for (const leg of legs) seconds.push((seconds.at(-1) ?? 0) + leg.seconds);
@@ -60,18 +66,6 @@ export function quickPace({ telling, keys, start = 0, end, usual }: QuickRun, ti
     rushes: legs.filter(({ kind }) => kind === 'rush'),
   };
 }
-
-/** Makes the legs last at least this long. If possible, the extra time goes where nothing flies. */
-export function lengthened(legs: readonly TimedLeg[], leastSeconds: number): readonly TimedLeg[] {
-  const lacking = leastSeconds - sumOf(legs);
-  if (lacking <= 0) return legs;
-  const still = legs.filter(({ isStill }) => isStill);
-  const slowed = new Set(still.length > 0 ? still : legs);
-  const factor = 1 + lacking / sumOf([...slowed]);
-  return legs.map((leg) => (slowed.has(leg) ? { ...leg, seconds: leg.seconds * factor } : leg));
-}
-
-const sumOf = (legs: readonly TimedLeg[]): number => legs.reduce((sum, { seconds }) => sum + seconds, 0);
 
 function timed(leg: Leg, busy: Busy, usual: number): TimedLeg {
   const flying = (flightSeconds * (leg.to - leg.from)) / usual;

@@ -131,8 +131,8 @@ function relabelled<P extends ProtocolTypes>(story: Story<P>, catalogue: string,
       past.setup.code ? claims(past).map((each) => ({ ...each, says: label(each.says) })) : claims(past),
     period: (world) => (world.setup.code ? label(period(world)) : period(world)),
     place: (process, world) => (world.setup.code ? ownPlace(place(process, world)) : place(process, world)),
-    face(process, world, milestones) {
-      const usual = face(process, world, milestones);
+    face(process, world, milestones, steps) {
+      const usual = face(process, world, milestones, steps);
       if (!world.setup.code) return usual;
       const { title, lines } = usual;
       return { ...usual, title: title && label(title), ...(lines && { lines: lines.map(line) }) };

@@ -7,6 +7,7 @@ import { type ButtonId, buttonsOf } from '../player/acts/buttons';
 import { isChanged } from '../player/branches/branches';
 import type { PlayerState } from '../player/contract';
 import { clusterStatus } from '../player/live/cluster-status';
+import { invitesKill } from '../player/story/played-run';
 import { currentScene } from '../player/story/told-run';
 import { nextQuestion, questionAtEnd } from './what-next';
 
@@ -28,6 +29,7 @@ export const mainButton = oncePer((state: PlayerState): ButtonId | null => {
   if (present.step < (last(currentTrace(present).interventions)?.step ?? -1)) return null;
   const isEnabled = (wanted: ButtonId): boolean =>
     buttonsOf(state).some(({ id, effect }) => id === wanted && effect.type !== 'disabled');
+  if (invitesKill(state) && isEnabled('kill')) return 'kill';
   const status = clusterStatus(state);
   // A scenario that ends with a note hands over to the user, and its last question says how.
   const handsOver = status !== null && state.notes.at(-1)?.step === state.scriptEnd && !isChanged(state);

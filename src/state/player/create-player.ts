@@ -18,7 +18,7 @@ import { createScenes } from './playback/scenes';
 import { createTransports, type Store } from './playback/transport';
 import { fresh, newRun, resting, storeOver } from './player-state';
 import { headingIn } from './story/heading';
-import { needsExplaining } from './story/pace';
+import { scriptPace } from './story/pace';
 
 /** Creates a player at the beginning of a scenario, by default the first known one. It is paused. */
 export function createPlayer(
@@ -107,7 +107,7 @@ function createActingAndOpening(store: Store, first: Registry) {
         ...fresh,
         ...run,
         ...{ scenario: anew(scenario), ...headingIn(scenario, get().language) },
-        explainsScript: needsExplaining(scenario, registry),
+        ...scriptPace(scenario, registry),
         commandLog: commandsAfter(currentTrace(run), scriptEnd, entry, longestLog),
         ...view,
         ...remembering(get(), get().title),

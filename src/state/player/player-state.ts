@@ -8,7 +8,7 @@ import type { Language, Player, PlayerState } from './contract';
 import { furthestAfter } from './playback/furthest';
 import type { Store } from './playback/transport';
 import { headingIn } from './story/heading';
-import { needsExplaining } from './story/pace';
+import { scriptPace } from './story/pace';
 
 /** Gives a part of the player access to the state. Each change except a frame shows immediately in lists. */
 export const storeOver = (get: () => Player, set: (changes: Partial<Player>) => void): Store => ({
@@ -78,7 +78,7 @@ export const newRun = (
   step: beforeFirst,
   seen: lastStep(trace),
   furthest: {},
-  explainsScript: needsExplaining(scenario, registry),
+  ...scriptPace(scenario, registry),
   ...fresh,
   problem,
 });

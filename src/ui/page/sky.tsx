@@ -18,6 +18,7 @@ import type { PlacedCause } from '../stage/place-cause';
 import type { Row, Seat } from '../stage/row';
 import type { Sizes } from '../stage/sizes';
 import { shownInstant, useFlight } from '../stage/use-flight';
+import { useFlightClock } from '../stage/use-flight-clock';
 import { waysOver } from '../stage/ways';
 import { Wires } from '../stage/wires';
 import { wiresIn } from '../stage/wires-in';
@@ -56,9 +57,13 @@ export function Sky({
   const state = usePlayerStore().getState();
   const now = shownInstant(state, useReducedMotion() && state.isPlaying);
   const wayOf = useMemo(() => waysOver(row, measures), [row, measures]);
-  const textOf = useMemo(() => textsOf(run, seats, measures, words, inFlight), [run, seats, measures, words, inFlight]);
+  const clock = useFlightClock();
+  const textOf = useMemo(
+    () => textsOf(run, seats, measures, words, inFlight, clock),
+    [run, seats, measures, words, inFlight, clock],
+  );
   const wires = wiresIn({ world, chosen }, entry.story, places);
-  const sky = { world, run, row, entry, wires, chosen, wayOf, textOf, measures, words, size: sizes.message };
+  const sky = { world, run, clock, row, entry, wires, chosen, wayOf, textOf, measures, words, size: sizes.message };
   const { large: flying, crowd: faint, heartbeats, losses } = flightsIn(sky, now);
   const isStill = usePlayer(({ isPlaying }) => !isPlaying && cause !== null);
   const large = isStill ? clearOfCause(flying, cause, now, sizes.message) : flying;

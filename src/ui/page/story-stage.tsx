@@ -3,7 +3,7 @@ import { positionOf } from '../../engine/kernel/world';
 import { currentTrace } from '../../engine/runs/selectors';
 import type { Flight } from '../../engine/story/telling';
 import { stagePosition } from '../../state/player/position';
-import { shownCause } from '../../state/player/story/played-run';
+import { shownCause } from '../../state/player/story/shown-cause';
 import { useCluster, usePlayer, usePlayerStore } from '../../state/player/use-player';
 import { VerbBar } from '../actions/menu/verb-bar';
 import { late } from '../late/late';

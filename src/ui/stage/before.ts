@@ -1,5 +1,6 @@
-import { isToken, type Place } from '../../engine/kernel/story';
+import type { Place } from '../../engine/kernel/story';
 import { at, lowerBound } from '../../engine/kernel/vector';
+import { voteIn } from '../../engine/story/changed-votes';
 import type { Lane } from '../../engine/story/telling';
 
 /** For whom a process voted before its present vote. Null if it has not changed its vote. */
@@ -13,6 +14,3 @@ export function voteBefore(lane: Lane | undefined, place: Place, now: number): s
   }
   return null;
 }
-
-const voteIn = ({ life, stance }: Place): string | null =>
-  (life === 'up' && stance.filter(isToken).find(({ form }) => form === 'vote')?.label) || null;

@@ -2,7 +2,7 @@ import type { Token } from '../../engine/kernel/story';
 import { isVote, shortLabel } from '../../engine/story/ballot-text';
 import type { Measures } from '../layout/measures';
 import { paintOf } from './era-colour';
-import { type Flight, hasName, placeOf } from './flights';
+import { type Flight, hasName, moveLessThan, placeOf } from './flights';
 import { eraClass, fontOf, inscriptionOf, isRound, lookClass, markWidth } from './mark';
 
 /** How the small messages look: with a label, or only as a shape. */
@@ -61,7 +61,6 @@ export function attachCrowd(
   const size = { width: Math.round(width * scale), height: Math.round((card.top + 20) * scale) };
   // Setting a size clears the canvas, even if the size is the same. Most runs never need a context, and the first takes long.
   if (flights.length === 0 || canvas.width !== size.width || canvas.height !== size.height) Object.assign(canvas, size);
-  const pixelsPerInstant = Math.max(...flights.map(({ way, at, sentAt }) => (way.length * scale) / (at - sentAt)));
   let painted = Number.NaN;
   let theme: string | undefined;
   let signs: readonly (Sprite & { readonly flight: Flight; readonly isLabel: boolean })[] = [];
@@ -69,7 +68,7 @@ export function attachCrowd(
     const context = flights.length === 0 ? null : canvas.getContext('2d');
     const { theme: present = '' } = document.documentElement.dataset;
     // Marks stand on whole pixels, and in a large crowd they need several frames for one.
-    if (context === null || (present === theme && Math.abs(now - painted) * pixelsPerInstant < 1)) return;
+    if (context === null || (present === theme && moveLessThan(1 / scale, flights, painted, now))) return;
     painted = now;
     context.clearRect(0, 0, canvas.width, canvas.height);
     // The labels come last, so that nothing lies on them.

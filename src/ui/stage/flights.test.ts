@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { crowdLabel } from './crowd';
-import { type Flight, placeOf, withTails } from './flights';
+import { evenClock, runClock } from './flight-clock';
+import { type Flight, moveLessThan, placeOf, withTails } from './flights';
 import { sizes } from './sizes';
 
 it('keeps the marks of a message inside the page', () => {
@@ -10,6 +11,7 @@ it('keeps the marks of a message inside the page', () => {
       type: 'REQUEST',
       sentAt: 0,
       at: 10,
+      progress: (now) => now / 10,
       sunkAt: 10,
       tokens: [],
       course: [0, 1],
@@ -18,6 +20,13 @@ it('keeps the marks of a message inside the page', () => {
     ...{ way: { length: 400, at: (share) => ({ x: 400 * share, y: 0 }), shareAt: () => 0 }, between: [50, 350] },
   };
   expect([0, 5, 10].map((now) => placeOf(flight, now).x)).toEqual([50, 200, 350]);
+});
+
+it('does not skip a frame in which a message moves, although the clock of the run almost stands still', () => {
+  const trip = { id: 0, sentAt: 0, at: 10_000 };
+  const clocks = [runClock, evenClock({ instants: [0, 1, 10_000], seconds: [0, 1, 2] })];
+  const skips = clocks.map((clock) => moveLessThan(1, [{ progress: clock(trip), way: { length: 400 } }], 0, 0.1));
+  expect(skips).toEqual([true, false]);
 });
 
 it('gives a stream of small messages one tail for each way, and a small vote none', () => {

@@ -15,6 +15,7 @@ import { instantAt, secondAt } from '../../engine/story/reading';
 import type { Telling, Flight as ToldFlight } from '../../engine/story/telling';
 import type { ToldRun } from '../../state/player/story/told-run';
 import type { Measures } from '../layout/measures';
+import { type FlightClock, type Progress, runClock } from './flight-clock';
 import { markWidth } from './mark';
 import { pillWidth, type ShownToken, widthOf } from './pill';
 import { type Row, rowOf, type Seat } from './row';
@@ -40,6 +41,7 @@ export interface Flight extends Text {
   readonly type: string;
   readonly sentAt: number;
   readonly at: number;
+  readonly progress: Progress;
   /** After its arrival, it sinks behind its card until this instant. */
   readonly sunkAt: number;
   readonly tokens: readonly ShownToken[];
@@ -59,17 +61,24 @@ type Edges = readonly [from: number, to: number];
 const sinkingSeconds = 0.3;
 const depth = 40;
 
-type Moving = Pick<Flight, 'sentAt' | 'at' | 'sunkAt' | 'tokens' | 'way' | 'course' | 'stopsAt' | 'between'>;
+type Moving = Pick<Flight, 'progress' | 'at' | 'sunkAt' | 'way' | 'course' | 'stopsAt' | 'between'>;
 
 /** The share of its way that lies behind a message. */
-export function shareOf({ sentAt, at: end, course: [from, to], stopsAt }: Moving, now: number): number {
-  return Math.min(from + (to - from) * within([0, 1], (now - sentAt) / (end - sentAt || 1)), stopsAt);
+export function shareOf({ progress, course: [from, to], stopsAt }: Moving, now: number): number {
+  return Math.min(from + (to - from) * within([0, 1], progress(now)), stopsAt);
 }
 
 export function placeOf(flight: Moving, now: number): Point {
-  const { at: end, sunkAt, way, between } = flight;
+  const { progress, at: end, sunkAt, way, between } = flight;
   const { x, y } = way.at(shareOf(flight, now));
-  return { x: within(between, x), y: y + (depth * Math.max(0, now - end)) / (sunkAt - end || 1) };
+  const sunk = now > end ? (progress(now) - 1) / (progress(sunkAt) - 1 || 1) : 0;
+  return { x: within(between, x), y: y + depth * sunk };
+}
+
+/** Whether no message moves as far as `distance` between two instants. */
+export function moveLessThan(distance: number, flights: readonly Moving[], from: number, to: number): boolean {
+  const before = flights.map(({ progress }) => progress(from));
+  return flights.every(({ progress, way }, i) => Math.abs(progress(to) - (before[i] ?? 0)) * way.length < distance);
 }
 
 export const within = ([left, right]: Edges, x: number): number => Math.min(Math.max(x, left), right);
@@ -84,6 +93,8 @@ const courseOn = ({ length }: Way, { sky }: Measures): Edges => [
 export interface Sky {
   readonly world: AnyWorld;
   readonly run: ToldRun;
+  /** By default, that of the run. */
+  readonly clock?: FlightClock;
   readonly row: Row;
   readonly entry: Pick<ProtocolEntry, 'story' | 'portrait'>;
   readonly wires: readonly Wire[];
@@ -125,7 +136,7 @@ export function flightsIn(sky: Sky, now: number): Flights {
 
 /** Null if the sky does not show this packet. */
 function flightOf(item: InFlight<ProtocolTypes>, sky: Sky): Flight | null {
-  const { world, row, entry, wires, measures, size } = sky;
+  const { world, row, entry, wires, measures, size, clock = runClock } = sky;
   const { id, parcel, sentAt, at: end } = item;
   if (parcel.type !== 'message') return null;
   const [from, to] = [positionOf(world, item.from), positionOf(world, item.to)];
@@ -149,6 +160,7 @@ function flightOf(item: InFlight<ProtocolTypes>, sky: Sky): Flight | null {
     type: parcel.message.type,
     sentAt,
     at: end,
+    progress: clock(item),
     sunkAt: end,
     tokens,
     way,
@@ -228,7 +240,7 @@ const shownWidth = (tokens: readonly Token[], height: number, isNamed: boolean):
 const edgesFor = (width: number, page: Measures): Edges => [width / 2 + 3, page.width - width / 2 - 3];
 
 function sinkingIn(sky: Sky, now: number): readonly Flight[] {
-  const { world, run, wayOf, textOf, measures, size } = sky;
+  const { world, run, wayOf, textOf, measures, size, clock = runClock } = sky;
   const { reading, telling } = run;
   const since = instantAt(reading, secondAt(reading, now) - sinkingSeconds);
   const [from, to] = [since, now].map((when) => lowerBound(telling.flights, (flight) => flight.at > when));
@@ -247,6 +259,7 @@ function sinkingIn(sky: Sky, now: number): readonly Flight[] {
         type: '',
         sentAt,
         at: end,
+        progress: clock({ id, sentAt, at: end }),
         sunkAt,
         tokens,
         way,
@@ -265,6 +278,7 @@ export function textsOf(
   measures: Measures,
   words: Translate,
   inFlight: readonly ToldFlight[] = [],
+  clock: FlightClock = runClock,
 ): TextOf {
   const row: Row = rowOf(
     seats.map((seat) => ({ ...seat, side: 0 })),
@@ -299,11 +313,14 @@ export function textsOf(
     const tokens = shownOn(measures, carried, words);
     return { bare: widthOf(tokens, height), named: pillWidth(tokens, height), label: widthOf(tokens, labelHeight) };
   });
-  return textsFor(candidates, ({ from, to, sentAt, at: end, tokens }, instant, isNamed, isSmall) => {
+  const progressOf = oncePer(clock);
+  return textsFor(candidates, (candidate, instant, isNamed, isSmall) => {
+    const { from, to, at: end, tokens } = candidate;
+    const progress = progressOf(candidate);
     const way = (tokens[0]?.detail ? presentWayOf : wayOf)(from, to);
     const width = widthsOf(tokens)[isSmall ? 'label' : isNamed ? 'named' : 'bare'];
     const [course, between] = [courseOn(way, measures), edgesFor(width, measures)];
-    const { x, y } = placeOf({ sentAt, at: end, sunkAt: end, tokens, way, course, stopsAt: 1, between }, instant);
+    const { x, y } = placeOf({ progress, at: end, sunkAt: end, way, course, stopsAt: 1, between }, instant);
     return { x, y, width, height: isSmall ? labelHeight : height };
   });
 }

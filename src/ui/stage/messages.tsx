@@ -1,7 +1,7 @@
 import { select } from 'd3-selection';
 import { type JSX, memo } from 'react';
 import { paintOf } from './era-colour';
-import { beatRadius, type Flight, type Flights, hasName, placeOf, shareOf, withTails } from './flights';
+import { beatRadius, type Flight, type Flights, hasName, moveLessThan, placeOf, shareOf, withTails } from './flights';
 import { eraClass } from './mark';
 import { Marks, Pill } from './pill';
 import { translateTo, type Way } from './ways';
@@ -106,15 +106,14 @@ export function attachFlights(group: SVGGElement, tailGroup: SVGGElement): (now:
   const messages = select(group).selectAll<SVGGElement, Flight>('.sky-messages > g, .sky-heartbeat');
   const [laid, tips] = [tails.select('.sky-laid'), tails.select('.sky-tip')];
   const [marks, pills] = [messages.select('.sky-marks'), messages.select('.sky-pill')];
-  const fastest = Math.max(
-    0,
-    ...[...tails.data(), ...messages.data()].map(({ way, at, sentAt }) => way.length / (at - sentAt)),
-  );
+  const flights = [...tails.data(), ...messages.data()];
   let [moved, wasMoving] = [Number.NaN, false];
   return (now, isMoving) => {
     // While the reader reads, messages crawl. Each move makes the browser paint the sky again.
-    if (isMoving && wasMoving && Math.abs(now - moved) * fastest < leastMove) return;
-    laid.filter((flight) => jointOf(flight, now) !== jointOf(flight, moved)).attr('d', (flight) => laidOf(flight, now));
+    if (isMoving && wasMoving && moveLessThan(leastMove, flights, moved, now)) return;
+    laid
+      .filter((flight) => Number.isNaN(moved) || jointOf(flight, now) !== jointOf(flight, moved))
+      .attr('d', (flight) => laidOf(flight, now));
     [moved, wasMoving] = [now, isMoving];
     const visibility = ({ sunkAt, at }: Flight): string | null =>
       now < sunkAt && (isMoving || now <= at) ? null : 'hidden';

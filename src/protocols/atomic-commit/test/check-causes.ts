@@ -1,4 +1,6 @@
 import { worldAt } from '../../../engine/kernel/run';
+import { toArray } from '../../../engine/kernel/vector';
+import { processOf } from '../../../engine/kernel/world';
 import { answersText, falseCauses } from '../../shared/test/causes';
 import { pastAt } from '../../shared/test/play';
 import { contextOf } from '../model/processes';
@@ -13,6 +15,7 @@ export const checkCauses = (play) =>
     ({ trace, step, claim: { kind }, own, name }) => {
       const { participants, variant } = trace.setup.config;
       const coordinatorAt = (index) => worldAt(trace, index).processes.find(({ id }) => id === own.id);
+      if (participants.includes(own.id)) return timeoutTexts(trace, step, own.id);
       let chosen = step;
       while (contextOf(coordinatorAt(chosen - 1))?.decision) chosen--;
       if (['foundNothing', 'returns.forgot', 'restored'].includes(kind)) {
@@ -39,3 +42,14 @@ export const checkCauses = (play) =>
       ];
     },
   );
+
+/** What the last timeout of a participant has done, by the states of its machine. */
+function timeoutTexts(trace, step, id) {
+  const { index } = toArray(trace.steps, 0, step + 1).findLast(
+    ({ occurrence }) => occurrence.process === id && occurrence.event?.timer === 'decision',
+  );
+  const [before, after] = [index - 1, index].map((each) => processOf(worldAt(trace, each), id).state.value);
+  if (before === after) return ['timeout → ask; got no decision'];
+  if (trace.setup.config.variant === 'skeen') return ['timeout → take over; got no decision'];
+  return [`timeout (${before === 'prepared' ? 'has' : 'no'} PreCommit) → ${/commit|abort/.exec(after)}`];
+}

@@ -42,12 +42,12 @@ const election = [
 ];
 
 it.each([
-  ['kill', 'serves', 18, ['S5 dies.', ...election]],
+  ['kill', 'serves', 16, ['S5 dies.', 'At first, each server votes for itself.', ...election]],
   ['write', 'committed', 5, ['A client asks S5: create /a', 'Write 1.1 is committed. A crash cannot undo it.']],
   [
     'kill restore',
     'follows',
-    13,
+    10,
     [
       'S5 restarts, and asks the others who leads.',
       'S5 joins S4, and gets a snapshot of its data.',
@@ -60,7 +60,7 @@ it.each([
   expect(lines.find(({ kind }) => kind === outcome).second).toBeLessThan(most);
 });
 
-it('a split has a new leader within 30 seconds, and tells what happens to the old one', () => {
+it('a split has a new leader within 25 seconds, and tells what happens to the old one', () => {
   const lines = played('servers: 5', 'split');
   expect(textsOf(lines)).toEqual(
     expect.arrayContaining([
@@ -68,7 +68,7 @@ it('a split has a new leader within 30 seconds, and tells what happens to the ol
       'S5 has lost its majority, and steps down.',
     ]),
   );
-  expect(lines.find(({ kind }) => kind === 'serves').second).toBeLessThan(30);
+  expect(lines.find(({ kind }) => kind === 'serves').second).toBeLessThan(25);
 });
 
 it.each([

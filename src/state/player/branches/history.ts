@@ -72,7 +72,7 @@ function asKnownNow(branch: Branch, present: readonly Branch[]): Branch {
 }
 
 export function runOf(state: PlayerState) {
-  const { entry, scenario, title, summary, notes, scriptEnd, furthest, explainsScript } = state;
+  const { entry, scenario, title, summary, notes, scriptEnd, furthest, explainsScript, isTabRun } = state;
   const { branches, branch, playhead, step } = newsOf(state.life) ?? state;
   return {
     entry,
@@ -87,5 +87,6 @@ export function runOf(state: PlayerState) {
     step,
     furthest,
     explainsScript,
+    isTabRun,
   };
 }

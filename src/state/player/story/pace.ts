@@ -15,8 +15,13 @@ export const hasQuickPace = ({ isLive, isTalk, isWorkbench, scenario }: PlayerSt
   isLive && !isTalk && !isWorkbench && !scenario.id.startsWith(foundId);
 
 /** The runs of the tabs and the user's own clusters are there to play with. Any other scenario has something to explain. */
-export const needsExplaining = ({ id }: ScenarioSource, { tabRuns = [] }: Registry): boolean =>
-  id !== ownId && id !== resizedId && !tabRuns.includes(id);
+export function scriptPace(
+  { id }: ScenarioSource,
+  { tabRuns = [] }: Registry,
+): Pick<PlayerState, 'explainsScript' | 'isTabRun'> {
+  const isTabRun = tabRuns.includes(id);
+  return { isTabRun, explainsScript: id !== ownId && id !== resizedId && !isTabRun };
+}
 
 /** In a run without a script, only Undo knows whether an act is the user's. */
 function hasActed(state: PlayerState): boolean {

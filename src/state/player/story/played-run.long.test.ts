@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { toArray } from '../../../engine/kernel/vector';
+import { worldAtPlayhead } from '../../../engine/runs/selectors';
+import { voteIn } from '../../../engine/story/changed-votes';
 import { lengthOf } from '../../../engine/story/reading';
 import { liveCluster } from '../live/live-fixture';
 import { entry } from '../player-fixture';
@@ -93,6 +95,21 @@ describe('the clock of the player', () => {
       expect(await quick.watch(60, isAt('serves'))).toBeLessThan(0.6 * explained);
     },
   );
+
+  it('shows one changed vote after the other on the live copy too', async () => {
+    const { watch } = afterKill({ storySteps: 0 });
+    const frames = [];
+    await watch(60, (state) => {
+      const world = worldAtPlayhead(state);
+      frames.push(world.processes.map((process) => voteIn(entry.story.place(process, world))));
+      return isAt('elected')(state);
+    });
+    const changed = frames.flatMap((votes, frame) =>
+      votes.flatMap((vote, i) => (vote && frames[frame - 1]?.[i] && vote !== frames[frame - 1][i] ? frame : [])),
+    );
+    expect(changed.length).toBeGreaterThanOrEqual(3);
+    expect(Math.min(...changed.slice(1).map((frame, i) => frame - changed[i]))).toBeGreaterThanOrEqual(5);
+  });
 
   it('is not that of exports', () => {
     const { get } = afterKill();

@@ -1,21 +1,23 @@
 import { createTranslator } from '../../../engine/i18n/translator';
 import { assert } from '../../../engine/kernel/assert';
 import { isByHand } from '../../../engine/kernel/by-hand';
-import type { Cause } from '../../../engine/kernel/cause';
 import { firstIndex } from '../../../engine/kernel/first-index';
 import type { StepIndex } from '../../../engine/kernel/ids';
 import { slice } from '../../../engine/kernel/vector';
 import { currentTrace, worldAtPlayhead } from '../../../engine/runs/selectors';
 import { endOf } from '../../../engine/runs/timeline';
+import { type ChangedVote, changedVotes } from '../../../engine/story/changed-votes';
 import { type KeyScene, keyScenes, keySentencesOf, restingScene } from '../../../engine/story/key-scenes';
 import { quickPace } from '../../../engine/story/quick-pace';
 import { usualLatency } from '../../../engine/story/reading';
 import type { Scene } from '../../../engine/story/telling';
+import { isChanged } from '../branches/branches';
 import type { PlayerState } from '../contract';
 import { lastBootOf, startOfStory } from '../playback/beginning';
 import { playsQuickly } from './pace';
 import { toldTrace } from './partly-told';
 import { isTold } from './story-end';
+import { type TabOpening, tabOpening } from './tab-opening';
 import { currentScene, type PacedRun, secondsToRead, toldRun } from './told-run';
 
 /** The run with the clock at which the player plays it. Exports take `toldRun`, whose clock has time for every sentence. */
@@ -32,11 +34,9 @@ export function headlineScene(state: PlayerState): Scene | null {
   return liveHeadline(scene, state, life.storyEnd);
 }
 
-/** The cause on the stage. That of a key sentence also shows in a pause, because the user may have paused to read it. */
-export function shownCause(state: PlayerState): Cause | undefined {
-  const scene = headlineScene(state);
-  return scene?.claim.cause ?? (scene !== null && playsQuickly(state) ? keyOf(scene, state).claim.cause : undefined);
-}
+/** Whether the run of a tab asks for the kill at the playhead. */
+export const invitesKill = (state: PlayerState): boolean =>
+  playsQuickly(state) && !isChanged(state) && state.step >= (quickRun(state).invitesFrom ?? Number.POSITIVE_INFINITY);
 
 /** In a live copy, the sentence on which the story has ended stays for as long as it is true. */
 export function liveHeadline(scene: Scene, state: PlayerState, storyEnd: StepIndex): Scene {
@@ -52,15 +52,16 @@ function isAtEnd(state: PlayerState): boolean {
   return !isAtSentence && isTold(state, { trace: currentTrace(state), step, playhead });
 }
 
-function keyOf(scene: Scene, state: PlayerState): KeyScene {
+/** The key scene that covers a scene. */
+export function keyOf(scene: Scene, state: PlayerState): KeyScene {
   const { keys } = quickRun(state);
   const key = keys[firstIndex(keys, ({ step }) => step > scene.step) - 1];
   assert(key !== undefined, 'the first scene is a key scene');
   return key;
 }
 
-interface RunWithKeys extends PacedRun {
-  readonly keys: readonly KeyScene[];
+interface RunWithKeys extends PacedRun, TabOpening {
+  readonly changes: readonly ChangedVote[];
 }
 
 const quickRuns = new WeakMap<PacedRun, RunWithKeys>();
@@ -72,12 +73,20 @@ export function quickRun(state: PlayerState): RunWithKeys {
   const { telling, opening } = told;
   const trace = toldTrace(state);
   const words = createTranslator(state.language);
-  const keys = keyScenes(slice(telling.scenes), keySentencesOf(state.entry.story, trace.setup));
+  const plainKeys = keyScenes(slice(telling.scenes), keySentencesOf(state.entry.story, trace.setup));
+  const ofTab = tabOpening(plainKeys, state);
+  const { keys, invitesFrom } = ofTab ?? { keys: plainKeys, invitesFrom: null };
   const start = opening !== null && opening.step < state.scriptEnd ? startOfStory(state) : lastBootOf(state);
-  const reading = quickPace({ telling, keys, start, end: endOf(trace), usual: usualLatency(trace) }, (scene) =>
-    secondsToRead(scene, words),
-  );
-  const run = { ...told, keys, reading };
+  const usual = usualLatency(trace);
+  const changes = changedVotes(telling.lanes, usual);
+  const paced = { telling, keys, changes, start, opensInMotion: ofTab !== null, end: endOf(trace), usual };
+  const run = {
+    ...told,
+    keys,
+    invitesFrom,
+    changes,
+    reading: quickPace(paced, (scene) => secondsToRead(scene, words)),
+  };
   quickRuns.set(told, run);
   return run;
 }

@@ -20,7 +20,10 @@ export const journeysTo = (figures: readonly FigureNow[], earlier: readonly Jour
       const hops = newHops(before.token, token);
       if (hops.length === 0 && !hasArrived(before) && before.token.shownIn === token.shownIn)
         return { ...before, token, points: before.points.with(-1, token.at) };
-      const points = [...restOf(before), ...hops.flatMap(({ arrow }) => figure.routeOf(arrow).points), token.at];
+      // The way to an arrow of the whole group would lead through states that the process never enters.
+      const leavesGroup = hops.length > 0 && hops[0]?.arrow.from !== before.token.shownIn.id;
+      const rest = leavesGroup ? [] : restOf(before);
+      const points = [...rest, ...hops.flatMap(({ arrow }) => figure.routeOf(arrow).points), token.at];
       return { figure, token, points, progress: lengthOf(points) === 0 ? 1 : 0 };
     }),
   );

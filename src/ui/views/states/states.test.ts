@@ -88,6 +88,13 @@ describe('a token', () => {
     expect([100, 1000].map((ms) => hasArrived(advanced(journey, ms)))).toEqual([false, true]);
   });
 
+  it('begins at the arrow if that leaves its whole group', () => {
+    const [hop] = after.tokens[0].hops;
+    const inGroup = { ...before.tokens[0], shownIn: { id: 'off.cold', group: hop.arrow.from } };
+    const [leaving] = journeysTo([after], journeysTo([{ ...before, tokens: [inGroup] }], []));
+    expect(leaving.points).toEqual([...figure.routeOf(hop.arrow).points, to]);
+  });
+
   it('goes on when the picture is drawn again', () => {
     const halfway = advanced(journey, 300);
     expect(journeysTo([after], [halfway])).toEqual([halfway]);

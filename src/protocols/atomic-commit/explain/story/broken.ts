@@ -13,6 +13,7 @@ import { claimOf, whatIf } from './claim';
 import { type CommitPast, type Course, choiceBefore, courseOf, decisionsIn, rulesIn } from './course';
 import type { Claim } from './kinds';
 import { namesFor, say } from './parts';
+import { timeoutCause } from './timeouts';
 
 /** The most important one first. */
 const order = [
@@ -34,7 +35,11 @@ export function brokenClaims(past: CommitPast, course: Course): readonly Claim[]
   const weight = newlyBroken(past).includes(found) ? alarm : news;
   const { process, without, before, now, told, decision } = found.facts;
   const name = typeof process === 'number' ? nameIn(past, process) : '';
-  if (found.invariant === 'uniform-agreement') return [{ ...disagreement(past, its), weight, tone: 'broken' }];
+  if (found.invariant === 'uniform-agreement') {
+    const last = its.milestones.findLast(({ step }) => step === found.step);
+    const cause = past.setup.config.variant === 'book' ? timeoutCause(last && choiceBefore(past, last)) : undefined;
+    return [{ ...disagreement(past, its), weight, tone: 'broken', cause }];
+  }
   const values = {
     ...{ name, before: before ?? 0, now: now ?? 0, told: told ?? '', decision: decision ?? '' },
     ...namesFor(past, 'who', (without ?? []) as readonly ProcessId[]),

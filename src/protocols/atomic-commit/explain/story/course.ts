@@ -60,7 +60,8 @@ export function choiceBefore({ steps }: CommitPast, { process, step, facts }: Mi
   }
   return undefined;
 }
-const choices: ReadonlySet<string> = new Set([
+/** The rules by which a process chooses a decision. */
+export const choices: ReadonlySet<string> = new Set([
   ...['decision-known', 'all-voted-yes', 'some-voted-no', 'votes-missing', 'acks-missing-abort', 'acks-missing-commit'],
   ...['recovers-decision', 'recovers-undecided', 'execution-failed', 'aborts-alone', 'vote-no'],
 ]);

@@ -29,7 +29,7 @@ const obeying: readonly ClaimKind[] = ['told.commit', 'told.abort', 'untouched',
 
 const common: Table = {
   ...sharedKeySentences,
-  idle: {},
+  idle: { says: line('idle') },
   transfer: { covers: voting },
   queued: { covers: voting },
   refuse: {},

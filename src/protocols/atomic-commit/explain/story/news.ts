@@ -11,6 +11,7 @@ import { answersCause, restartCause } from './decision-causes';
 import type { Claim } from './kinds';
 import { decisionNews, lateResult } from './participant-news';
 import { namesFor, say } from './parts';
+import { timeoutCause } from './timeouts';
 
 export interface News {
   readonly claim: Claim;
@@ -143,7 +144,7 @@ function precommit(past: CommitPast, reached: Milestone, before: readonly Milest
 }
 
 /** A participant replaces the coordinator. It asks the others, and may have to send them PreCommit before it decides. */
-function takeover(past: CommitPast, { process }: Milestone): Claim | null {
+function takeover(past: CommitPast, { process, step }: Milestone): Claim | null {
   const { coordinator, participants } = past.setup.config;
   if (participants.length === 1) return null;
   const values = { name: nameIn(past, process), coordinator: nameIn(past, coordinator) };
@@ -153,7 +154,11 @@ function takeover(past: CommitPast, { process }: Milestone): Claim | null {
       why: ifAllSaidYes(past, 'precommits.skeen'),
       about: about(process, ...told),
     });
-  return claimOf('takesOver', process, values, { chapter: chapter('takesOver', values), about: about(process) });
+  return claimOf('takesOver', process, values, {
+    chapter: chapter('takesOver', values),
+    about: about(process),
+    cause: timeoutCause(at(past.steps, step)),
+  });
 }
 
 /** The first participant in doubt that asks. If it has just restarted, another claim says so. */
@@ -174,6 +179,7 @@ function asks(
   return claimOf('asks', process, values, {
     about: about(process, coordinator, ...peers),
     why: isTwoPhase(past.setup.config) ? 'asks.because' : null,
+    cause: isTwoPhase(past.setup.config) ? undefined : timeoutCause(at(past.steps, step)),
   });
 }
 

@@ -14,6 +14,7 @@ import { type CommitPast, type Course, choiceBefore, decisionsIn, type Milestone
 import type { Claim, ClaimKind } from './kinds';
 import { newerTransaction, shownState } from './newest';
 import { namesFor, say } from './parts';
+import { timeoutCause } from './timeouts';
 import { underWay } from './under-way';
 
 /** A participant commits or aborts. Of several that do so for the same reason, only the first is news, and the last. */
@@ -42,12 +43,15 @@ export function decisionNews(
     decision,
   };
   const id: ClaimKind = kind === 'told' || kind === 'timer' || kind === 'leads' ? `${kind}.${decision}` : kind;
+  const cause = kind === 'timer' ? timeoutCause(choiceBefore(past, reached)) : undefined;
   // The last one to decide also says how, if no coordinator has told it from its records.
-  if (finished !== null) return { ...finished, because: unusual(say(`claim.${isPresumed ? reason : id}`, values)) };
+  if (finished !== null)
+    return { ...finished, cause, because: unusual(say(`claim.${isPresumed ? reason : id}`, values)) };
   return claimOf(id, reached.process, values, {
     about: about(reached.process, ...(from === null ? [] : [from])),
     why: reason ?? (kind === 'leads' && decision === 'commit' ? ifAllSaidYes(past, `${id}.because`) : `${id}.because`),
     surprise: source ?? reason,
+    cause,
     ...(source && { source }),
   });
 }

@@ -59,6 +59,7 @@ const checks = {
   'claim.found': knows,
   'claim.learnt': knows,
   'claim.foundNothing': isBackAndAborts,
+  'key.idle': ({ participants, count }) => participants.length === count,
   'key.yes': ({ has, named }) => has(named, 'prepared'),
   'key.no.funds': (f) => aborts(f) && stableOf(f.named).balance + contextOf(f.named).change < 0,
   'key.no.unable': (f) => aborts(f) && toArray(f.requests).some(({ target }) => target === f.named.id),

@@ -68,7 +68,7 @@ const aborts: readonly ClaimKind[] = ['undoes', 'abortsUnasked'];
 
 export const commitKeySentences: Table = {
   ...everyVariant,
-  waitFor: {},
+  waitFor: { says: line },
   transfer: { says: line, covers: ['saidYes'] },
   requested: { says: line, covers: ['saidYes', 'fixed.commit'] },
   saidYes: { says: line, covers: ['saidYes'] },

@@ -72,6 +72,8 @@ const truths = {
   'key.stepsDown': multiTruths.lasting['claim.stepsDown'],
   'story.replaced': (past, { leader, old }) => knownBy(past, leader).lead?.ballot > knownBy(past, old).lead?.ballot,
 
+  'key.waitFor': ({ setup }, { count }) =>
+    setup.processes.filter(({ kind }) => kind === 'participant').length === count,
   'key.transfer': (past, { name }) =>
     toArray(past.head.world.requests).some(
       ({ target, request }) => target === idOf(past, name) && request.type === 'transfer',

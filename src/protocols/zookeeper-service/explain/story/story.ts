@@ -31,6 +31,8 @@ export const story: Story<Service> = {
   ring,
   claims,
   keySentences,
+  changedVoteCause: (process, before, after) =>
+    ensemble.changedVoteCause?.(process, serversIn(before), serversIn(after)),
   place,
   tokens,
   offer,

@@ -187,7 +187,9 @@ function whatRemains({ processes }: World<ZooKeeper>): Sentence {
 function voting(past: Past<ZooKeeper>, { config, candidate, electors }: Overview, isNewsOld?: IsNewsOld): Claim | null {
   const { world } = past.head;
   const chapter = say('chapter.whoLeads');
-  const exchange = claimOf('votes', null, {}, { chapter, about: about(...electors) });
+  const cast = electors.flatMap((id) => voteOf(processOf(world, id))?.leader ?? []);
+  const backed = cast.filter((id, i) => cast.indexOf(id) < i);
+  const exchange = claimOf('votes', null, {}, { chapter, about: about(...electors), backed });
   // If a situation ends and no other one follows, the page says the latest news again.
   const isLooking = votersUp(world).some((id) => placeOf(processOf(world, id))?.state === 'LOOKING');
   const otherwise = () => (isLooking && isNewsOld?.() ? exchange : null);

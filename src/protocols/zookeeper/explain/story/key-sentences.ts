@@ -2,10 +2,11 @@ import type { KeySentence, KeySentences } from '../../../../engine/kernel/key-se
 import type { Claim, StorySentence } from '../../../../engine/kernel/story';
 import { sharedKeySentences } from '../../../shared/key-sentences';
 import type { ZooKeeperConfig } from '../../model/state';
-import type { ClaimKind } from './kinds';
+import type { ClaimKind, Claim as OwnClaim } from './kinds';
 import { say } from './say';
 
 type Kind = ClaimKind | 'restored';
+type WithFacts = Claim & Pick<OwnClaim, 'backed' | 'rejoining'>;
 type OneLine = (claim: Claim) => StorySentence | null;
 
 /** What shows while a run plays. */
@@ -15,7 +16,13 @@ export const keySentences = ({ config }: { readonly config: ZooKeeperConfig }): 
   ...voting(config.variant === 'paper' ? byLargerId : byContest),
   ...recovery,
   ...writes,
-  ...(config.voters.length > 1 && { 'act.start': { says: line('asksWhoLeads'), covers: ['votes'] } }),
+  ...(config.voters.length > 1 && { 'act.start': { says: line('asksWhoLeads'), covers: ['votes'], isBrief: true } }),
+  silent: {
+    // An observer has no vote.
+    says: (claim) => (config.voters.some((id) => id === claim.actor) ? line('silent')(claim) : claim.says),
+    covers: ['votes'],
+    isBrief: true,
+  },
 });
 
 /** A text with the values of a claim and of its reason. */
@@ -32,18 +39,18 @@ const naming =
 
 const faults: KeySentences<Kind> = {
   'act.crash': {
-    covers: ['noticed', 'votes'],
+    covers: ['votes'],
     saysUnusual: naming({ willSurvive: line('willSurvive'), lostClient: line('diesWithClient') }),
   },
-  'act.heal': { covers: ['votes'], saysUnusual: naming({ 'heal.left': line('healsTooLate') }) },
-  restored: { covers: ['votes'] },
-  noticed: { covers: ['votes'] },
-  silent: { covers: ['votes'] },
-  cutOff: { saysUnusual: naming({ stuck: line('stuck') }) },
+  'act.heal': { covers: ['votes'], saysUnusual: naming({ 'heal.left': line('healsTooLate') }), isBrief: true },
+  restored: { covers: ['votes'], isBrief: true },
+  noticed: { says: line('ownVote'), covers: ['votes'], isBrief: true },
+  cutOff: { saysUnusual: naming({ stuck: line('stuck') }), isBrief: true },
   stepsDown: {
     says: line('stepsDown'),
     covers: ['votes'],
     saysUnusual: naming({ 'left.withClient': line('stepsDownWithClient'), 'left.notFollowed': line('notFollowed') }),
+    isBrief: true,
   },
   stranded: {},
   disconnects: {},
@@ -66,21 +73,28 @@ function byContest({ contest }: Claim): StorySentence | null {
   return by ? say('line.beats', { name: contest.winner, loser: contest.loser, by }) : null;
 }
 
+/** “S4 beats S3” stays true during the exchange of votes only while another server votes for S4. */
+const isStillBacked = ({ actor, contest, because }: Claim, { backed = [] }: WithFacts): boolean =>
+  contest !== null && !because?.isUnusual && backed.some((id) => id === actor);
+
+/** If two votes are enough, the count is the first claim that compares them. Then it needs its own line. */
+const isSameCount = (own: Claim, later: Claim): boolean =>
+  candidateOf(own) === candidateOf(later) && (own.contest !== null || later.contest === null);
+
 function voting(whyBest: OneLine): KeySentences<Kind> {
   const counting: KeySentence<Kind> = {
-    covers: ['enough', 'counted'],
-    // If two votes are enough, the count is the first claim that compares them.
-    isRelated: (own, later) =>
-      candidateOf(own) === candidateOf(later) && (own.contest !== null || later.contest === null),
+    covers: ['enough', 'counted', 'votes'],
+    isRelated: (own, later) => (later.kind === 'votes' ? isStillBacked : isSameCount)(own, later),
+    isBrief: true,
   };
   return {
     'start.new': { covers: ['votes'] },
     'start.equal': { covers: ['votes'] },
     'start.differ': { covers: ['votes'] },
-    votes: {},
-    best: { ...counting, says: whyBest },
-    enough: { ...counting, says: line('enough') },
-    counted: { says: (claim) => whyBest(claim) ?? claim.says },
+    votes: { isBrief: true },
+    best: { ...counting, says: whyBest, saysUnusual: naming({ slowVotes: line('slowVotes') }) },
+    enough: { ...counting, says: line('enough'), saysUnusual: naming({ countsLater: line('countsLater') }) },
+    counted: { says: (claim) => whyBest(claim) ?? claim.says, isBrief: true },
   };
 }
 
@@ -88,28 +102,58 @@ const drops: KeySentence<Kind> = {
   says: line('drops'),
   covers: ['sync.dropped'],
   isRelated: (own, later) => own.actor === later.actor,
+  isBrief: true,
 };
 
-const snapshot: KeySentence<Kind> = { says: line('snapshot') };
+/** The line of servers that rejoin together. Null if a server joins alone. */
+function together({ rejoining }: WithFacts): StorySentence | null {
+  if (rejoining === undefined) return null;
+  const { leader, names, isDone, hasLargerId } = rejoining;
+  const [first = '', second = ''] = names;
+  return say(isDone ? 'line.rejoined' : 'line.rejoin', { leader, first, second, count: names.length, hasLargerId });
+}
+
+/** Servers that rejoin together share one line until the last of them serves. Its line tells once that larger ids do not matter. */
+const rejoins = (alone: OneLine): KeySentence<Kind> => ({
+  says: (claim) => together(claim) ?? alone(claim),
+  covers: ['sync.hasAll', 'sync.empty', 'sync.snapshot', 'follows'],
+  isRelated: (own: WithFacts, later: WithFacts) =>
+    later.rejoining?.isDone === false && JSON.stringify(own.rejoining) === JSON.stringify(later.rejoining),
+  coversUnusual: (_, { because }) => because?.surprise === 'notVotedOut',
+  isBrief: true,
+});
+
+const snapshot = rejoins(line('snapshot'));
 
 const recovery: KeySentences<Kind> = {
-  elected: { says: line('won'), saysUnusual: naming({ lateVote: line('lateVote'), outOfReach: line('outOfReach') }) },
-  promised: { covers: ['sync.equal', 'joins'], saysUnusual: naming({ oldLeader: line('oldLeaderIgnored') }) },
+  elected: {
+    says: line('won'),
+    saysUnusual: naming({ lateVote: line('lateVote'), outOfReach: line('outOfReach') }),
+    isBrief: true,
+  },
+  promised: {
+    covers: ['sync.equal', 'joins'],
+    saysUnusual: naming({ oldLeader: line('oldLeaderIgnored') }),
+    isBrief: true,
+  },
   joins: {},
   fetched: {},
   'sync.equal': {},
-  'sync.hasAll': { says: line('hasAll') },
-  'sync.missing': {},
+  'sync.hasAll': rejoins(line('hasAll')),
+  'sync.missing': { isBrief: true },
   'sync.empty': snapshot,
   'sync.snapshot': snapshot,
   'sync.drop': drops,
   'sync.replace': drops,
   'sync.dropped': drops,
-  serves: {},
+  serves: { isBrief: true },
   survives: {},
   lost: {},
   regained: {},
-  follows: { saysUnusual: naming({ notVotedOut: line('notVotedOut') }) },
+  follows: {
+    ...rejoins(({ says }) => says),
+    saysUnusual: naming({ notVotedOut: (claim) => together(claim) ?? line('notVotedOut')(claim) }),
+  },
   observes: {},
 };
 

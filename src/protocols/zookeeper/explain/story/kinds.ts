@@ -81,6 +81,20 @@ export type ClaimKind = (typeof claimKinds)[number] | ActKind | 'broken';
 export interface Claim extends AnyClaim<ClaimKind> {
   /** Of `counted`: the server that has got the votes. */
   readonly candidate?: ProcessId;
+  /** Of `votes`: the candidates that have more than one vote. */
+  readonly backed?: readonly ProcessId[];
+  /** Of a late synchronization and of `follows`: all servers that rejoin, if there are several. */
+  readonly rejoining?: Rejoining | undefined;
   /** Of `unsafe`: the write that too few disks have. */
   readonly zxid?: Zxid;
+}
+
+/** Servers that join a serving leader after the same act. */
+export interface Rejoining {
+  readonly leader: string;
+  readonly names: readonly string[];
+  /** Whether one of them has a larger id than the leader. */
+  readonly hasLargerId: boolean;
+  /** Whether all of them serve by now. */
+  readonly isDone: boolean;
 }

@@ -24,6 +24,7 @@ import type { Claim } from './kinds';
 import { lostRequestsClaim } from './lost-requests';
 import { overtakenBy } from './overtaken';
 import { isFirst, overviewOf } from './overview';
+import { rejoiningWith } from './rejoining';
 import { answerClaim } from './request-claims';
 import { claimOf, say, surprise } from './say';
 import { foundLeaderLate, isLate, logAt } from './sync-claims';
@@ -368,5 +369,6 @@ function joined({ past, step, world, actor }: Event): Claim | null {
   return claimOf(kind, actor, values, {
     because: isUsual ? say(`because.${because}`, values) : surprise(isUnlisted ? 'unlisted' : because, values),
     about: about(actor, leader),
+    rejoining: rejoiningWith(past, world, { leader, learner: actor }),
   });
 }

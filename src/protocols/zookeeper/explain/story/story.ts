@@ -4,6 +4,7 @@ import { nameIn } from '../../../../engine/kernel/world';
 import type { ZooKeeper } from '../../model/state';
 import { isLeaving, leaderKnownTo } from '../ensemble';
 import { buttons } from './buttons';
+import { changedVoteCause } from './changed-vote';
 import { face, ring } from './face';
 import { fields } from './fields';
 import { claimsWithJoins } from './join-claims';
@@ -26,6 +27,7 @@ export const story: Story<ZooKeeper> = {
   ring,
   claims: claimsWithJoins,
   keySentences,
+  changedVoteCause,
   place,
   fields,
   follows: (server) => (isLeaving(server) ? null : leaderKnownTo(server)),

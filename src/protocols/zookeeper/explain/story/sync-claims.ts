@@ -20,6 +20,7 @@ import { sharedLength } from './committed';
 import { hasKeptWrite } from './kept-write';
 import type { Claim } from './kinds';
 import { findWrite, hasWrite, isFirst, isOpen, type Lead, overviewOf } from './overview';
+import { rejoiningWith } from './rejoining';
 import { claimOf, say, surprise } from './say';
 import { commitsBefore } from './was-committed';
 
@@ -79,7 +80,11 @@ export function foundLeaderLate(
 /** The most remarkable cases. */
 function claimsFor(past: Past<ZooKeeper>, lead: Lead, learners: readonly LearnerHandler[]): readonly Claim[] {
   const best = Math.min(...learners.map((learner) => rank(lead, learner)));
-  return learners.flatMap((learner) => (rank(lead, learner) === best ? (tell(past, lead, learner) ?? []) : []));
+  return learners.flatMap((learner) => {
+    const told = rank(lead, learner) === best ? tell(past, lead, learner) : null;
+    if (told === null || !lead.serves) return told ?? [];
+    return { ...told, rejoining: rejoiningWith(past, past.head.world, { leader: lead.id, learner: learner.sid }) };
+  });
 }
 
 /** The server that connected first comes first. */

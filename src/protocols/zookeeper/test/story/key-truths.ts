@@ -74,11 +74,21 @@ function beats(world, name, loser, by = null) {
   );
 }
 
+const votesForItself = happened(
+  (world, { name }) => machine(world, name).context.election.proposal.leader === named(world, name).id,
+);
+
+const eachRejoining =
+  (holds): Check =>
+  ({ head: { world } }, { leader, hasLargerId }, { claim: { rejoining } }) =>
+    serves(world, leader) &&
+    rejoining.names.every((name) => holds(world, name, leader)) &&
+    hasLargerId === rejoining.names.some((name) => named(world, name).id > named(world, leader).id);
+
 const checks: Record<string, Check> = {
   'claim.start.new': noneServes,
   'claim.start.equal': noneServes,
   'claim.start.differ': noneServes,
-  'claim.noticed': lasts((world, { leader }) => !isRunning(named(world, leader))),
   'claim.silent': decides('leaderSilent'),
   'claim.promised': isPromised,
   'claim.trial': lasts((world) => namesIn(world).some((name) => serves(world, name))),
@@ -103,6 +113,24 @@ const checks: Record<string, Check> = {
   ),
   'line.largerId': lasts(
     (world, { name }) => world.setup.config.variant === 'paper' && votesFor(world, name).length > 1,
+  ),
+  'line.ownVote': all(
+    votesForItself,
+    lasts((world) =>
+      world.processes
+        .filter((server) => isRunning(server) && world.setup.config.voters.includes(server.id))
+        .every(({ id, state }) => state.context.election.initial.leader === id),
+    ),
+  ),
+  'line.silent': all(decides('leaderSilent'), votesForItself),
+  'line.slowVotes': lasts(lastingTruths['zookeeper.story.claim.best']),
+  'line.countsLater': lasts((world, { name }) => suffices(world, votesFor(world, name))),
+  'line.rejoin': eachRejoining(
+    (world, name, leader) =>
+      isOpen(world, name, leader) && (phase(world, name).startsWith('looking') || follows(world, name, leader)),
+  ),
+  'line.rejoined': eachRejoining(
+    (world, name, leader) => follows(world, name, leader) && phase(world, name).includes('broadcast'),
   ),
   'line.enough': happened((world, { name }) => suffices(world, votesFor(world, name))),
   'line.won': isElected,
@@ -143,14 +171,15 @@ export const keyTruths = Object.fromEntries(
   Object.entries(checks).map(([id, check]) => [`zookeeper.story.${id}`, check]),
 );
 
-const routineClaims = 'noticed votes enough counted joins sync.equal proposed pending unheard several';
+const routineClaims =
+  'noticed votes enough counted joins sync.equal sync.hasAll sync.empty sync.snapshot follows proposed pending unheard several';
 const routineReasons = `majority groups enoughLeft stillLeads cut heal.all heal.some heal.none heal.reach emptyDisk emptyLog logEnds
   noticed silent votes vote tie paper notCounted counted elected promised fetched orders serves follows observes regained
   sync.equal sync.hasAll sync.missing sync.empty sync.snapshot sync.inSnapshot
   proposes forwards proposed unheard several committed inEveryQuorum committedByGroups`;
 /** These only explain a surprise that the key sentence names. */
 const explanations = `cutOff left.quorumLost stranded disconnects misled sync.drop sync.dropped sync.newEpoch survives lost
-  notServing unknown dropsRequest`;
+  notVotedOut notServing unknown dropsRequest`;
 
 /** The texts that playing may leave out. A drop is left out only behind the line that tells it. */
 export const routineIds = [

@@ -1,0 +1,117 @@
+import { describe, expect, it } from 'vitest';
+import { createTranslator } from '../../src/engine/i18n/translator';
+import { unordered } from '../../src/engine/kernel/agenda';
+import { toArray } from '../../src/engine/kernel/vector';
+import { worldAtPlayhead } from '../../src/engine/runs/selectors';
+import { voteIn } from '../../src/engine/story/changed-votes';
+import { instantAt, secondAt } from '../../src/engine/story/reading';
+import { causeText } from '../../src/protocols/shared/test/causes';
+import { checkPlay } from '../../src/protocols/zookeeper/test/check-play';
+import { quickRun } from '../../src/state/player/story/played-run';
+import { shownCause } from '../../src/state/player/story/shown-cause';
+import { openVote } from '../../src/ui/caption/open-vote';
+import { shownTally } from '../../src/ui/stage/places-of';
+import { createClockSelector } from '../../src/ui/stage/use-flight-clock';
+import { clusterOf } from './cluster';
+import { playOf } from './random-presses';
+import { timedPress, voteTimes } from './timed-press';
+
+const seeds = [1, 2, 8, 26];
+
+it.each([
+  [['kill'], 'serves', 16],
+  [['split'], 'serves', 25],
+  [['power cut'], 'serves', 25],
+  [['kill', 'restore'], 'follows', 10],
+  [['split', 'restore'], 'follows', 10],
+])('after %j, five servers reach "%s" within %i seconds, with true sentences', (presses, kind, most) => {
+  for (const seed of seeds) {
+    const { state, secondsToLast } = timedPress('servers: 5', ['write', ...presses], seed);
+    expect(secondsToLast(kind)).toBeLessThanOrEqual(most);
+    expect(checkPlay(playOf(state))).toEqual([]);
+  }
+});
+
+it.each([
+  [5, 'S4 and S5 join S3, which checks their logs.', 'S4 and S5 follow S3. Larger ids do not matter now.'],
+  [7, 'Three servers join S4, which checks their logs.', 'Three more follow S4. Larger ids do not matter now.'],
+])('of %i servers, those that rejoin together share their sentences', (servers, ...texts) => {
+  const { state, from } = timedPress(`servers: ${servers}`, ['write', 'split', 'restore'], 1);
+  const said = quickRun(state).keys.flatMap(({ at, claim }) => (at > from ? createTranslator('en')(claim.says) : []));
+  expect(said).toEqual(texts);
+});
+
+it.each(seeds)('each card shows its own vote first, and no two change together (seed %i)', (seed) => {
+  const press = timedPress('servers: 5', ['write', 'kill'], seed);
+  for (const { id, spans } of quickRun(press.state).telling.lanes.slice(0, 4)) {
+    const first = toArray(spans).find(({ at, place }) => at > press.from && voteIn(place) !== null);
+    const next = toArray(spans).find(({ at, place }) => at > first.at && voteIn(place) !== `S${id}`);
+    expect(voteIn(first.place)).toBe(`S${id}`);
+    expect(press.secondsTo(next.at) - press.secondsTo(first.at)).toBeGreaterThan(0.59);
+  }
+  expect(voteTimes(press).closest).toBeGreaterThan(0.59);
+  expect(voteTimes(press).share).toBeGreaterThan(0.4);
+});
+
+describe('during the vote after a kill', () => {
+  function election() {
+    const { getState: get } = clusterOf('servers: 5; seed: 1');
+    get().command('crash leader');
+    get().pause();
+    const { changes, reading } = quickRun(get());
+    return { get, reading, changes: changes.filter(({ to }) => to > get().playhead) };
+  }
+  const placesOf = (state) =>
+    worldAtPlayhead(state).processes.map((each) => state.entry.story.place(each, worldAtPlayhead(state)));
+  const flyingIn = (state) => unordered(worldAtPlayhead(state).agenda).filter(({ type }) => type === 'arrive');
+
+  it('the card that changes its vote says why', () => {
+    const { get, changes } = election();
+    expect(new Set(changes.map(({ process }) => process))).toEqual(new Set([1, 2, 3]));
+    for (const { process, to } of changes) {
+      const [old, adopted] = [to - 1, to].map((when) => {
+        get().seek(when);
+        return voteIn(placesOf(get())[process - 1]).slice(1);
+      });
+      expect(shownCause(get()).process).toBe(process);
+      expect(causeText(shownCause(get()))).toBe(`id ${adopted} > ${old}; same epoch, same zxid`);
+    }
+  });
+
+  it('the tally has every candidate, until one has a majority', () => {
+    const { get, changes } = election();
+    const shown = changes
+      .flatMap(({ to }) => [to - 1, to])
+      .map((when) => {
+        get().seek(when);
+        const { tally } = shownTally(get().entry.story.tallies(worldAtPlayhead(get())));
+        const candidates = openVote(placesOf(get()), ['S1', 'S2', 'S3', 'S4', 'S5'], tally);
+        return candidates.map(({ votes }) => votes).join('');
+      });
+    expect([...new Set(shown)]).toEqual(['1111', '1021', '1012', '0112', '']);
+  });
+
+  it('each ballot keeps one speed', () => {
+    const { get, changes, reading } = election();
+    get().seek(changes[0].to);
+    const clock = createClockSelector()(get());
+    expect(flyingIn(get()).length).toBeGreaterThan(5);
+    for (const ballot of flyingIn(get())) {
+      const halfTime = (secondAt(reading, ballot.sentAt) + secondAt(reading, ballot.at)) / 2;
+      expect(clock(ballot)(instantAt(reading, halfTime))).toBeCloseTo(0.5);
+    }
+  });
+
+  it('no ballot jumps when the user acts', () => {
+    const { get, changes } = election();
+    get().seek(changes[0].to);
+    const [clockOf, ballots] = [createClockSelector(), flyingIn(get())];
+    const progress = () => ballots.map((ballot) => clockOf(get())(ballot)(get().playhead));
+    const before = progress().map((share) => expect.closeTo(share, 1.5));
+    // The page paints an act first, and tells its story later.
+    for (const move of [() => get().command('pause S4'), get().pause]) {
+      move();
+      expect(progress()).toEqual(before);
+    }
+  });
+});
