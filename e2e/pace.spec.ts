@@ -1,6 +1,6 @@
-import { claim, openPage, pick, server, toEnd } from './ensemble-page';
-import { upright } from './phones';
-import { expect, test } from './test';
+import { claim, openPage, pick, pressInHeader, server, stage, toEnd } from './ensemble-page';
+import { leastSideways, tapInSight, upright } from './phones';
+import { expect, type Page, test } from './test';
 
 test('Play shows key sentences, until the user pauses or wants every step explained', async ({ page }) => {
   const [speed, reason, play] = ['speed', 'reason', 'play'].map((id) => page.getByTestId(id));
@@ -39,3 +39,32 @@ test('Play shows key sentences, until the user pauses or wants every step explai
   await expect(speed).toHaveValue('explain');
   await expect(speed).toBeInViewport({ ratio: 1 });
 });
+
+test.describe('in the narrowest line of a phone', () => {
+  test.use(leastSideways);
+  for (const servers of [5, 9])
+    test(`the tally has room for every candidate of ${servers} servers`, async ({ page }) => {
+      await page.clock.install({ time: 0 });
+      await openPage(page);
+      while ((await stage(page).locator('[data-process]').count()) < servers) await enlarge(page);
+      await page.keyboard.press('Escape');
+      await toEnd(page);
+      await page.clock.pauseAt(3_600_000);
+      await tapInSight(page.getByTestId('act-kill'));
+      const line = page.getByTestId('candidates');
+      const candidates = line.getByRole('img');
+      for (let frame = 0; frame < 80 && (await candidates.count()) < servers - 1; frame++)
+        await page.clock.fastForward(100);
+      await expect(candidates).toHaveCount(servers - 1);
+      await expect(candidates.last()).toBeInViewport({ ratio: 1 });
+      expect(await line.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0);
+      expect((await line.boundingBox())?.height).toBeLessThanOrEqual(34);
+    });
+});
+
+async function enlarge(page: Page): Promise<void> {
+  const cards = stage(page).locator('[data-process]');
+  const before = await cards.count();
+  await pressInHeader(page, 'size-more');
+  await expect(cards).not.toHaveCount(before);
+}

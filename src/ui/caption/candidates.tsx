@@ -28,7 +28,7 @@ export function Candidates({ candidates }: { readonly candidates: readonly Candi
   const shown = candidates.length <= most.withNumbers ? candidates : backed.filter((each) => strongest.includes(each));
   const rest = backed.length - shown.length;
   return (
-    <section className="candidates" data-boxes={hasBoxes || undefined} data-testid="candidates">
+    <section className="story-tally candidates" data-boxes={hasBoxes || undefined} data-testid="candidates">
       <h2>{t('story.candidates')}</h2>
       {shown.map(({ name, votes }) => (
         <span key={name} role="img" aria-label={t('story.candidates.votes', { name, votes })} data-votes={votes}>
