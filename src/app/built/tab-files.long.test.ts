@@ -14,6 +14,7 @@ it('lists each run once, under the tab of its protocol, and the best ones first'
     const own = library.scenarios.filter((run) => protocols.includes(scriptOf(run, library.entries).entry.protocol.id));
     expect(idsOf(list.best)).toEqual([healthyRun, ...bestRuns]);
     expect(idsOf([...list.best, ...list.subjects.flatMap(({ runs }) => runs)]).sort()).toEqual(idsOf(own).sort());
+    expect(list.subjects.length, name).toBeGreaterThan(1);
     expect(new Set(list.variants.map(({ key }) => key)).size).toBe(variants.length && variants.length + 1);
   }
 });

@@ -2,7 +2,7 @@ import type { LanguageTag } from '../../engine/i18n/languages';
 import { createTranslator } from '../../engine/i18n/translator';
 import { byLesson } from '../../engine/lessons/contents';
 import { inLanguage } from '../../engine/lessons/lesson-text';
-import { scriptOf } from '../../engine/runs/opening';
+import { groupOf, scriptOf } from '../../engine/runs/opening';
 import { type OfferedRun, type ProtocolTab, type TabRuns, variantKeyOf } from '../../engine/runs/protocol-tab';
 import type { Library } from '../../features/search/model/library';
 import { headingIn } from '../../state/player/story/heading';
@@ -11,7 +11,10 @@ import type { TabFiles } from './built-files';
 
 type Shipped = Pick<Library, 'entries' | 'scenarios' | 'lessons'>;
 
-/** What the menus of the header offer for each tab. The subject of a run is its lesson. */
+/** The subject of a run is its lesson. If a lesson has more runs than this, or all of them, the tab goes by their groups. */
+const mostInLesson = 20;
+
+/** What the menus of the header offer for each tab. */
 export function tabFiles(library: Shipped): TabFiles {
   const fileIn = (language: LanguageTag): Readonly<Record<string, TabRuns>> =>
     Object.fromEntries(protocolTabs.map((tab) => [tab.name, runsOf(tab, library, language)]));
@@ -27,12 +30,22 @@ function runsOf(tab: ProtocolTab, { entries, scenarios, lessons }: Shipped, lang
     const variant = entry.portrait.variant(setup);
     const name = t(variant ?? `${entry.portrait.catalogue}.name.${entry.protocol.id}`);
     const { title } = headingIn(source, language);
-    return [{ id: source.id, title, remark: variant ? name : '', name, key: variantKeyOf(entry, setup) }];
+    const group = groupOf(source, { entries });
+    return [{ id: source.id, title, group, remark: variant ? name : '', name, key: variantKeyOf(entry, setup) }];
   });
   const named = (ids: readonly string[]): typeof runs => ids.flatMap((id) => runs.filter((run) => run.id === id));
   const offered = ({ id, title, remark }: OfferedRun): OfferedRun => ({ id, title, remark });
   const best = named([tab.healthyRun, ...(tab.bestRuns ?? [])]);
   const others = runs.filter((run) => !best.includes(run));
+  const inLessons = byLesson('run', others, lessons).map(({ lesson, members }) => ({
+    title: lesson === null ? t('course.others') : inLanguage(lesson.title, language),
+    runs: members.map(offered),
+  }));
+  const inGroups = [...new Set(others.map(({ group }) => group))].map((id) => ({
+    title: t(id),
+    runs: others.filter(({ group }) => group === id).map(offered),
+  }));
+  const fitsLessons = inLessons.length > 1 && inLessons.every((subject) => subject.runs.length <= mostInLesson);
   return {
     variants: named(tab.variants.length > 0 ? [tab.healthyRun, ...tab.variants] : []).map(({ id, key, name }) => ({
       id,
@@ -40,9 +53,6 @@ function runsOf(tab: ProtocolTab, { entries, scenarios, lessons }: Shipped, lang
       name,
     })),
     best: best.map(offered),
-    subjects: byLesson('run', others, lessons).map(({ lesson, members }) => ({
-      title: lesson === null ? t('course.others') : inLanguage(lesson.title, language),
-      runs: members.map(offered),
-    })),
+    subjects: fitsLessons ? inLessons : inGroups,
   };
 }

@@ -61,7 +61,7 @@ export function Header(props: HeaderProps): JSX.Element {
           {isWide && <ToolButtons tools={children ? [language] : [language, ...buttons]} />}
           <MoreMenu
             tools={tools.filter((tool) => !buttons.includes(tool))}
-            sections={allSections.filter((each) => each !== 'play' && !linked.includes(each))}
+            sections={allSections.filter((each) => !linked.includes(each) && !(each === 'play' && (run || leadsBack)))}
             preferences={isWide ? [theme] : [language, theme]}
           >
             {menuButtons}

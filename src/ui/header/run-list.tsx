@@ -66,12 +66,7 @@ function ShippedRuns({ tab, close }: { readonly tab: ProtocolTab; close(): void 
       {best.map(entry)}
       {subjects.length > 0 && <h2>{t('story.runs.subjects')}</h2>}
       {subjects.map(({ title, runs }) => (
-        <Disclosure
-          key={title}
-          title={title}
-          count={runs.length}
-          startsOpen={subjects.length === 1 || runs.some(({ id }) => id === shownId)}
-        >
+        <Disclosure key={title} title={title} count={runs.length} startsOpen={runs.some(({ id }) => id === shownId)}>
           {runs.map(entry)}
         </Disclosure>
       ))}

@@ -7,14 +7,19 @@ import { useProtocolName } from '../caption/protocol-name';
 import { Button } from '../controls';
 import { useOpenTab } from '../hooks/run-library';
 import { useLayout } from '../layout/use-layout';
+import { useBanner, usePlayedRules } from '../stage/rules-off';
 import { runLinks } from './run-links';
 import { useHeaderRoom } from './use-header-room';
 import './variant-line.css';
 
+/** In units. With less room for the arcs, the line would cover the cards. */
+const leastHeight = 24;
+
 /** Above the arcs: how the run differs from the protocol that the header names. A projector has that in its caption. */
 export function VariantLine(): JSX.Element | null {
   const t = useWords();
-  const { kind, boxes } = useLayout();
+  const { kind, boxes, stage } = useLayout();
+  const banner = useBanner(usePlayedRules(), stage);
   const { hasTabs, isPhone } = useHeaderRoom();
   const { name, variant } = useProtocolName();
   const { protocol, sizing } = usePlayer((state) => state.entry);
@@ -23,9 +28,11 @@ export function VariantLine(): JSX.Element | null {
   const links = useStore(runLinks).filter(({ isInMenu }) => !isInMenu && !isPhone);
   const switches = (sizing?.switches ?? []).filter(({ isOn }) => isOn(setup)).map(({ labelId }) => t(labelId));
   const text = [isNamed ? '' : name, variant, ...switches].filter(Boolean).join(' · ');
-  if (kind === 'projector' || boxes.messages.height === 0) return null;
+  if (kind === 'projector' || boxes.messages.height < leastHeight) return null;
+  // The first picture has no banner, and must have no inline style.
+  const belowBanner = banner.height > 0 ? { marginTop: `calc(${banner.height} * var(--u))` } : undefined;
   return (
-    <div className="variant-line">
+    <div className="variant-line" style={belowBanner}>
       {text && <span data-testid="variant">{text}</span>}
       {links.map(({ id, label, act }) => (
         <Button key={id} kind="quiet" data-testid={id} onClick={() => act()}>
