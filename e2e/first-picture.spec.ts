@@ -140,7 +140,7 @@ test('a click on the first picture opens the search once the page lives', async 
     await route.continue();
   });
   await page.goto('/', { waitUntil: 'commit' });
-  const button = page.locator('.shell .header [aria-label="Ask or find"]:visible');
+  const button = page.locator('.shell .header-search:visible');
   await expect(button).toHaveCount(1);
   const { x, y, width, height } = (await button.boundingBox()) ?? new DOMRect();
   await page.mouse.click(x + width / 2, y + height / 2);
