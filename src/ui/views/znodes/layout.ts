@@ -70,9 +70,9 @@ export function layoutOf(tree: ZnodeTree, room: Room, wishes: Wishes | null, t: 
   return layoutOfRows(tree, outline, [...outline.rows.keys()], t);
 }
 
-/** A row has at least `leastRow` pixels, even if the tree must scroll then. */
+/** A row has at least `leastRow` pixels. */
 export function outlineOf(tree: ZnodeTree, room: Room, wishes: Wishes | null, leastRow = 0): Outline {
-  const grid = gridOf(tree, room);
+  const grid = gridOf(tree, room, leastRow);
   const { scale, lines } = grid;
   const rows = folded(tree, lines * grid.halves, wishes ?? noWishes, wishes !== null);
   const count = rows.length - 1;
@@ -143,11 +143,11 @@ interface Grid {
 }
 
 /** Before it folds, a tree continues in the right half of a wide room, and then its text shrinks a little. */
-function gridOf(tree: ZnodeTree, room: Room): Grid {
+function gridOf(tree: ZnodeTree, room: Room, leastRow: number): Grid {
   const wanted = textSizeIn(room, Math.max(smallestText, room.textSize));
   const gridAt = (share: number, most: number): Grid => {
     const scale = Math.max(smallestText, share * wanted) / fontSize;
-    const lines = Math.max(1, Math.floor(room.height / scale / pitches.least) - 1);
+    const lines = Math.max(1, Math.floor(room.height / scale / Math.max(pitches.least, leastRow / scale)) - 1);
     return { scale, lines, halves: room.width / scale >= 2 * narrowestHalf ? most : 1 };
   };
   const firstWith = (count: number, shares: readonly number[]): Grid | undefined =>

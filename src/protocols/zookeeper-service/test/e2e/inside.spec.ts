@@ -40,7 +40,7 @@ test('Sessions and Watches offer to add a client, and then show it', async ({ pa
 
 test('if no client can join, Watches offers another cluster', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await page.goto('/#scenario=ops-3-two-quorums&step=9999&view=inside');
+  await page.goto('/#scenario=ops-3-two-quorums&step=20&view=inside');
   const inside = page.getByTestId('inside');
   await inside.getByRole('tab', { name: 'Watches' }).click();
   await inside.getByRole('button', { name: 'Add a client' }).click();
