@@ -19,11 +19,11 @@ export function KeysSheet(): JSX.Element {
       <Check defaultChecked={areCharacterKeysOn()} onChange={({ target }) => setCharacterKeys(target.checked)}>
         {t('keys.characters')}
       </Check>
+      <p className="hint">{t('keys.hint')}</p>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll the lists */}
       <div className="keys-lists" tabIndex={0}>
         <KeysLists isPresenting={usePresenting((now) => now.isOn)} isLesson={isLesson} />
       </div>
-      <p className="hint">{t('keys.hint')}</p>
     </Dialog>
   );
 }
