@@ -18,7 +18,7 @@ it('the warning about a long run shows only with that run', () => {
   expect(shown()).toContain('90,000 steps');
   state.show(asBegun(player.getState(), state.scriptEnd), {});
   expect(shown()).not.toContain('90,000 steps');
-  state.undo();
+  state.undo('anywhere');
   expect(shown()).toContain('90,000 steps');
   state.open(state.scenario);
   expect(shown()).not.toContain('90,000 steps');
