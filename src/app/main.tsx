@@ -18,6 +18,7 @@ import { createPlayer } from '../state/player/create-player';
 import { beginStory } from '../state/player/playback/beginning';
 import { browserClock } from '../ui/hooks/browser-clock';
 import { missingNotice, watchDownloads } from '../ui/hooks/failed-downloads';
+import { watchInput } from '../ui/hooks/idle-frames';
 import { inParts } from '../ui/hooks/in-parts';
 import { ownKeyboard } from '../ui/keys/key-scopes';
 import { guardUnsavedWork, reopenDialog } from '../ui/late/reload-page';
@@ -62,6 +63,7 @@ async function open(root: HTMLElement, query: URLSearchParams): Promise<void> {
   if (isOneFile()) document.getElementById('preview')?.remove();
   leaveToInputMethod(window);
   ownKeyboard(window);
+  watchInput(window);
   const session = query.get('notes');
   if (session !== null) return (await import('./notes/open-notes')).openNotes(root, session);
   // A file ignores the other queries, because Moodle can add `?embed=1` to its address.

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { keepAlive } from '../../state/player/live/keep-alive';
 import { playerOf, stillClock } from '../../state/player/player-fixture';
-import { idleFrames } from './idle-frames';
+import { idleFrames, watchInput } from './idle-frames';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
@@ -17,6 +17,7 @@ function leftAlone(isTalk = false) {
   const player = playerOf('---\nservers: 3\n---\nrun settled\n', { ...stillClock(), ...idleFrames(window) });
   player.getState().setManner({ isWorkbench: false });
   keepAlive(player, { isLive: true, isTalk });
+  watchInput(window);
   const move = () => window.dispatchEvent(new Event('pointermove'));
   move();
   vi.advanceTimersByTime(61_000);

@@ -6,15 +6,18 @@ const idleFrameMs = 75;
 
 let lastInputMs = 0;
 
+/** Notices that the user is there, for all clocks of the page. */
+export function watchInput(window: Window): void {
+  for (const type of ['pointermove', 'pointerdown', 'keyup', 'wheel'])
+    window.addEventListener(type, noteInput, { capture: true, passive: true });
+}
+
 function noteInput(): void {
   lastInputMs = performance.now();
 }
 
 /** Animation frames. After a minute without input, a timer replaces those that can wait. Its ids are negative. */
 export function idleFrames(window: Window): Pick<Clock, 'requestFrame' | 'cancelFrame'> {
-  // A window adds the same listener only once, however many clocks it has.
-  for (const type of ['pointermove', 'pointerdown', 'keyup', 'wheel'])
-    window.addEventListener(type, noteInput, { capture: true, passive: true });
   return {
     requestFrame: (callback, canWait) =>
       canWait && performance.now() - lastInputMs > idleAfterMs
