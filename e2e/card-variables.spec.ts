@@ -23,7 +23,7 @@ test('a chosen card shows its variables at the playhead, but not during a questi
   await page.keyboard.press('Escape');
 
   // The page has the variables by now, so no download can be what hides them.
-  await page.goto('/#study');
+  await page.goto('/#practise=all');
   await page.getByTestId('question-stop-all-writes').getByRole('button').first().click();
   await server(page, 'S2').click();
   await more.click();

@@ -22,7 +22,7 @@ export function canvasIn(width: number, height?: number): FittedCanvas {
   return width < leastWide && narrow.textSize > wide.textSize ? narrow : wide;
 }
 
-/** The smallest text of a narrow sheet has 12 px if its usual text has this size. */
+/** The small labels of a narrow sheet have 12 px if its usual text has this size. */
 const leastNarrowText = 13.4;
 
 /** A phone would rather scroll a sheet than shrink its text. */
