@@ -52,7 +52,7 @@ test('a clicker gives a lecture to three phones', async ({ browser }) => {
     await press('PageDown');
     for (const phone of phones) await answer(phone, phone === cat ? 1 : 0);
     await slowly(ann.getByTestId('stop-picture')).toBeVisible();
-    for (const phone of phones) await slowly(phone.getByTestId('logs')).toBeInViewport({ ratio: 0.5 });
+    for (const phone of phones) await slowly(phone.getByTestId('logs')).toBeInViewport({ ratio: 0.8 });
     await slowly(projector.getByTestId('class-count')).toHaveText('3 of 3 have answered');
     await expect(votes).toHaveCount(0);
     expect(await violationsIn(ann, { part: '.class-phone' })).toEqual([]);

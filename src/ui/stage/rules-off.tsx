@@ -91,7 +91,7 @@ export function useBannerInSky(run: RulesAndSettings, measures: Measures, ground
 /** The banner as a layer of the live stage. */
 export function RulesOffLayer({ banner, top, below: { width, height } }: BannerInSky): JSX.Element | null {
   return banner.text === '' ? null : (
-    <svg className="story-stage" viewBox={`0 0 ${width} ${height}`} role="img" aria-label={banner.text}>
+    <svg className="story-stage rules-off-layer" viewBox={`0 0 ${width} ${height}`} role="img" aria-label={banner.text}>
       <RulesOffBanner banner={banner} top={top} />
     </svg>
   );

@@ -66,7 +66,7 @@ export function LessonReader(props: LessonReaderProps): JSX.Element {
   const [furthest, setFurthest] = useState(stop);
   if (stop > furthest) setFurthest(stop);
   const text = useRef<HTMLElement>(null);
-  const goTo = useReadingLine({ text, stop, moveTo, arrangement: pinned?.place });
+  const goTo = useReadingLine({ text, stop, moveTo, place: pinned?.place });
   const inSight = lesson.stops.slice(0, stopsInSight(lesson, furthest, isAnswered));
   const last = inSight.length - 1;
   const isWaiting = inSight[last] !== undefined && isTask(inSight[last]) && !isAnswered(last);

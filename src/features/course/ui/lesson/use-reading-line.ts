@@ -1,11 +1,12 @@
 import { type RefObject, useEffectEvent, useLayoutEffect, useRef } from 'react';
+import { useStoryMeasures } from '../../../../ui/layout/use-story';
 
 interface ReadingLine {
   /** Its children with `data-stop` are the stops. */
   readonly text: RefObject<HTMLElement | null>;
   readonly stop: number;
-  /** When it changes, as on a phone that is turned, the text has moved, and the stop returns to the line. */
-  readonly arrangement: string | undefined;
+  /** Where a phone has the picture. */
+  readonly place: string | undefined;
   moveTo(stop: number): void;
 }
 
@@ -14,7 +15,7 @@ interface ReadingLine {
  * It also does when the keyboard enters a stop.
  * If `stop` changes for another reason, it scrolls there. The function that it returns changes the stop without scrolling.
  */
-export function useReadingLine({ text, stop, arrangement, moveTo }: ReadingLine): (stop: number) => void {
+export function useReadingLine({ text, stop, place, moveTo }: ReadingLine): (stop: number) => void {
   const known = useRef<number | null>(null);
   /** The stop at the line, which is not the present one after a click on another. */
   const atLine = useRef<number | null>(null);
@@ -23,15 +24,18 @@ export function useReadingLine({ text, stop, arrangement, moveTo }: ReadingLine)
     known.current = chosen;
     moveTo(chosen);
   };
-  const arranged = useRef(arrangement);
+  const page = useStoryMeasures();
+  const arranged = useRef('');
   useLayoutEffect(() => {
+    // Turning a phone or zooming moves the text, so the stop returns to the line. The height also changes while a phone scrolls.
+    const arrangement = `${page.kind} ${place} ${window.innerWidth}`;
     if (known.current === stop && arranged.current === arrangement) return;
     arranged.current = arrangement;
     known.current = stop;
     if (stop === 0) window.scrollTo(0, 0);
     else sectionsIn(text.current)[stop]?.scrollIntoView();
     atLine.current = stopAtLine(sectionsIn(text.current));
-  }, [stop, arrangement, text]);
+  }, [stop, page, place, text]);
   /** The browser scrolls to the keyboard's focus before the next frame. That must not open the stop that reaches the line. */
   const isScrollingToFocus = useRef(false);
   const followFocus = useEffectEvent(({ target, relatedTarget }: FocusEvent): void => {
