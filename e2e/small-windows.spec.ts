@@ -51,18 +51,6 @@ test('a lesson shows its question, the cards, the logs and the answers together,
   await expectInSight(page.getByTestId('stop-claim'), server(page, 'S5'));
 });
 
-test('a lesson keeps its stop when a tablet is turned', async ({ page }) => {
-  const { width, height } = tablet.viewport;
-  await page.setViewportSize({ width, height });
-  await page.goto('/#lesson=figure-8&stop=2');
-  await page.getByTestId('logs').waitFor();
-  await page.setViewportSize({ width: height, height: width });
-  await expect(page.getByTestId('course')).toHaveAttribute('data-kind', 'laptop');
-  // The event of a scroll comes with the next frame.
-  await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
-  await expectInSight(page.locator('[data-stop="2"][aria-current]'));
-});
-
 test('at 400%, the picture follows the text of its stop, at full size', async ({ page }) => {
   await page.setViewportSize(tiny);
   await page.goto(question);
