@@ -110,9 +110,12 @@ export function pageBox({ kind, width, height, hasBottomBar }: PageRoom): Omit<B
 
 /** Five wide cards and the controls need this width. */
 const leastWidth = 1120;
+/** In a lower box, the view of one of two runs would lose its room. So the run shrinks instead. */
+const leastHalfHeight = 690;
 
 /** The units of a laptop follow the width of a tall window. So the run is enlarged until it uses the height too. */
 function zoomOf({ box: { width, height = 0 }, kind }: LayoutRequest): number {
+  if (kind === 'half' && height > 0) return Math.min(1, height / leastHalfHeight);
   const usual = pageSizes.laptop.height - pageSizes.laptop.header;
   return kind === 'laptop' ? Math.max(1, Math.min(width / leastWidth, height / usual)) : 1;
 }

@@ -1,4 +1,4 @@
-import type { CSSProperties, JSX } from 'react';
+import type { JSX } from 'react';
 import { alikeId, foundId } from '../../../engine/findings/found-id';
 import { useWords } from '../../../engine/i18n/use-words';
 import { currentTrace } from '../../../engine/runs/selectors';
@@ -92,9 +92,6 @@ interface HalfStoryProps extends Pick<HalfProps, 'pair' | 'page' | 'answer' | 't
   readonly markedDisk: number | undefined;
 }
 
-/** In a lower page, the view would lose its room. So the runs shrink instead. */
-const leastHeight = 790;
-
 /** The stage and the band of one run. */
 function HalfStory({ pair, page, answer, time, markedDisk }: HalfStoryProps): JSX.Element {
   const view = { name: useShownView() };
@@ -105,19 +102,13 @@ function HalfStory({ pair, page, answer, time, markedDisk }: HalfStoryProps): JS
   const cards = isProjected && !viewFacts[view.name].isTimeLine ? 'memory' : 'whole';
   const full = useFullParts();
   const parts: Parts = full ?? { ...stageParts, cards, verbs: true, view };
-  const { width, height } = pageBox(page);
-  const scale = isProjected ? 1 : Math.min(1, height / leastHeight);
   const layout = useLayoutOf({
-    box: { top: title / scale, width: width / 2 / scale, height: (height - taken) / scale },
+    box: { top: title, width: page.width / 2, height: pageBox(page).height - taken },
     kind: isProjected ? 'projectorHalf' : 'half',
     parts: { ...parts, controls: isProjected ? 'menu' : 'slider' },
   });
   return (
-    <div
-      className="story has-band"
-      style={{ '--page-unit': `calc(${scale} * var(--u))` } as CSSProperties}
-      data-kind={layout.kind}
-    >
+    <div className="story has-band" data-kind={layout.kind}>
       <RunFrame
         layout={layout}
         talk={{ answer, talliesIn: pair.crux && toldTallies }}
