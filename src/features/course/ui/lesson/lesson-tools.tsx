@@ -5,7 +5,7 @@ import { presenting } from '../../../../state/page/talk/presenting';
 import { Button } from '../../../../ui/controls';
 import type { HeaderTool } from '../../../../ui/header/tools';
 import { lessonMenu } from '../lesson-menu';
-import { usePrintTools } from './printed-lesson';
+import { usePrintTools } from './use-print-tools';
 
 interface LessonToolsProps {
   readonly lesson: PerformedLesson;

@@ -1,4 +1,4 @@
-import { type JSX, useCallback, useState } from 'react';
+import type { ComponentType, JSX } from 'react';
 import { createPortal } from 'react-dom';
 import { useWords } from '../../../../engine/i18n/use-words';
 import { isFormula } from '../../../../engine/lessons/lesson';
@@ -7,50 +7,29 @@ import type { PerformedLesson } from '../../../../engine/lessons/perform-lesson'
 import { isEmbedded } from '../../../../engine/lessons/pictures';
 import { phrasesOfStop } from '../../../../engine/lessons/stop-text';
 import { usePage } from '../../../../state/page/use-page';
-import type { HeaderTool } from '../../../../ui/header/tools';
 import type { JudgedHistory } from '../../../../ui/history/judged-history';
 import { usePrint } from '../../../../ui/hooks/use-print';
-import { useWhenLoaded } from '../../../../ui/late/use-when-loaded';
-import { PrintedPage, type PrintedPages, usePagePrinter } from '../pdf/printed-pages';
-import { useCourse } from '../use-course';
+import { PrintedPage, type PrintedPages } from '../pdf/printed-pages';
 import { loadFormulas } from './formula';
 import { type HandoutPlan, type PlannedStop, planHandout } from './handout-plan';
 import { KeyPointList, StopTable } from './key-points';
-import type { PrintedStretches } from './printed-stretch';
+import { loadStretches, type PrintedStretches } from './printed-stretch';
 import { HeadingText, Phrases, Prose } from './prose';
 import { SourceList } from './source-list';
 
-/** Print the lesson with its answers, or without. The caller must render `output`. */
-export function usePrintTools(lesson: PerformedLesson): {
-  readonly tools: readonly HeaderTool[];
-  readonly output: JSX.Element;
-} {
-  const t = useWords();
-  const [printed, print] = useState<Omit<PrintedLessonProps, 'lesson' | 'done'> | null>(null);
-  const language = usePage((page) => page.language);
-  const { whenLoaded } = useWhenLoaded();
-  const { clock } = useCourse();
-  const { progress, loadPages } = usePagePrinter(lesson);
-  const done = useCallback(() => print(null), []);
-  const start = (plan: HandoutPlan): void => {
-    const drawn = import('./printed-stretch').then(({ loadStretches }) => loadStretches(plan, { language, clock }));
-    whenLoaded(
-      Promise.all([drawn, loadHistory(lesson), loadPages(), loadMaterial(lesson)]),
-      ([stretches, History, pages]) => print({ plan, stretches, History, pages }),
-    );
-  };
-  const tools = (['answers', 'questions'] as const).map((what) => ({
-    id: `lesson-print-${what}`,
-    label: t(`course.lesson.print.${what}`),
-    act: () => start(planHandout(lesson.stops, what === 'answers')),
-  }));
-  const output = (
-    <>
-      {progress && <span>{t('course.pdf.printing', progress)}</span>}
-      {printed && <PrintedLesson lesson={lesson} {...printed} done={done} />}
-    </>
-  );
-  return { tools, output };
+/** Loads and draws all that the handout shows, except the pages of a PDF. The component opens the print dialog. */
+export async function loadHandout(
+  lesson: PerformedLesson,
+  hasAnswers: boolean,
+  options: Parameters<typeof loadStretches>[1],
+): Promise<ComponentType<Pick<PrintedLessonProps, 'pages' | 'done'>>> {
+  const plan = planHandout(lesson.stops, hasAnswers);
+  const [stretches, History] = await Promise.all([
+    loadStretches(plan, options),
+    loadHistory(lesson),
+    loadMaterial(lesson),
+  ]);
+  return (props) => <PrintedLesson lesson={lesson} plan={plan} stretches={stretches} History={History} {...props} />;
 }
 
 const loadHistory = async ({ stops }: PerformedLesson): Promise<typeof JudgedHistory | null> =>
