@@ -88,7 +88,9 @@ describe('the run of a tab', () => {
     page.getState().setLanguage(language);
     get().play();
     const isInviting = (state) => invitation.test(createTranslator(language)(headlineScene(state).claim.says));
-    expect(await watch(30, isInviting)).toBeLessThan(6);
+    const first = await watch(0.5);
+    expect(mainButton(get())).toBeNull();
+    expect(first + (await watch(30, isInviting))).toBeLessThan(6);
     expect(mainButton(get())).toBe('kill');
     get().command('crash leader');
     expect(await watch(3, isInviting)).toBe(3);

@@ -33,12 +33,18 @@ it.each([
 });
 
 it.each([
-  [5, 'S4 and S5 join S3, which checks their logs.', 'S4 and S5 follow S3. Larger ids do not matter now.'],
-  [7, 'Three servers join S4, which checks their logs.', 'Three more follow S4. Larger ids do not matter now.'],
+  [5, 'S4 and S5 join S3, and synchronize with it.', 'S4 and S5 follow S3. Larger ids do not matter now.'],
+  [7, 'Three servers join S4, and synchronize with it.', 'Three more follow S4. Larger ids do not matter now.'],
 ])('of %i servers, those that rejoin together share their sentences', (servers, ...texts) => {
   const { state, from } = timedPress(`servers: ${servers}`, ['write', 'split', 'restore'], 1);
   const said = quickRun(state).keys.flatMap(({ at, claim }) => (at > from ? createTranslator('en')(claim.says) : []));
   expect(said).toEqual(texts);
+});
+
+it.each(seeds)('after a kill, only the winner gets a headline that compares votes (seed %i)', (seed) => {
+  const { state, from } = timedPress('servers: 5', ['write', 'kill'], seed);
+  const compared = quickRun(state).keys.filter(({ at, claim }) => at > from && claim.kind === 'best');
+  expect(compared.map(({ claim }) => claim.actor)).toEqual([4]);
 });
 
 it.each(seeds)('each card shows its own vote first, and no two change together (seed %i)', (seed) => {

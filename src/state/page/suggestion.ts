@@ -30,6 +30,8 @@ export const mainButton = oncePer((state: PlayerState): ButtonId | null => {
   const isEnabled = (wanted: ButtonId): boolean =>
     buttonsOf(state).some(({ id, effect }) => id === wanted && effect.type !== 'disabled');
   if (invitesKill(state) && isEnabled('kill')) return 'kill';
+  // The first request of a tab is still on its way, so Write would only light up for a moment.
+  if (state.isTabRun && present.step < state.scriptEnd && !isChanged(state)) return null;
   const status = clusterStatus(state);
   // A scenario that ends with a note hands over to the user, and its last question says how.
   const handsOver = status !== null && state.notes.at(-1)?.step === state.scriptEnd && !isChanged(state);

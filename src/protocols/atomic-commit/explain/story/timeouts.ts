@@ -39,7 +39,7 @@ export function decidedByTimeout(steps: CommitPast['steps'], process: ProcessId)
   const isChoice = (step: Step<AtomicCommit>): boolean => [...rulesIn(step).keys()].some((rule) => choices.has(rule));
   const result = resultOf(lastStepOf(steps, process, isChoice));
   if (result !== 'commit' && result !== 'abort') return [];
-  return [[say('cause.timeoutWith', { hasPreCommit: result === 'commit' })], [say('cause.timeout')]];
+  return [[say('cause.timeoutWith', { hasPreCommit: result === 'commit' })], [say('cause.onTimeout')]];
 }
 
 /** The same for an undecided card that asks others after a timeout, until the next message arrives. */

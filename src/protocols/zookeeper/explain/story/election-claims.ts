@@ -291,6 +291,8 @@ export function best(
     return election?.proposal.leader !== candidate || election.wait > longWait;
   });
   const values = { name: nameIn(world, candidate) };
+  const isLateRival = (id: ProcessId): boolean =>
+    id > candidate && !voters.includes(id) && !isCut(world, id, candidate);
   const contest = contestIn(world, votes, winner, overtaken);
   return claimOf('best', candidate, values, {
     because:
@@ -304,6 +306,7 @@ export function best(
     about: about(candidate),
     next: ifDies(world, candidate),
     contest,
+    isProvisional: isTie && votersUp(world).some(isLateRival),
     cause: voteCause(world, voters, { winner, loser: rivalOf(world, votes, winner, overtaken), contest }),
     terms: [say('term.epoch'), say('term.zxid')],
   });

@@ -6,7 +6,7 @@ import type { ClaimKind, Claim as OwnClaim } from './kinds';
 import { say } from './say';
 
 type Kind = ClaimKind | 'restored';
-type WithFacts = Claim & Pick<OwnClaim, 'backed' | 'rejoining'>;
+type WithFacts = Claim & Pick<OwnClaim, 'backed' | 'isProvisional' | 'rejoining'>;
 type OneLine = (claim: Claim) => StorySentence | null;
 
 /** What shows while a run plays. */
@@ -44,7 +44,13 @@ const faults: KeySentences<Kind> = {
   },
   'act.heal': { covers: ['votes'], saysUnusual: naming({ 'heal.left': line('healsTooLate') }), isBrief: true },
   restored: { covers: ['votes'], isBrief: true },
-  noticed: { says: line('ownVote'), covers: ['votes'], isBrief: true },
+  noticed: {
+    says: line('ownVote'),
+    covers: ['votes', 'best'],
+    // The others notice within milliseconds. A favourite of that moment needs no headline, because the card of its voter says why.
+    isRelated: (_, later: WithFacts) => later.kind === 'votes' || later.isProvisional === true,
+    isBrief: true,
+  },
   cutOff: { saysUnusual: naming({ stuck: line('stuck') }), isBrief: true },
   stepsDown: {
     says: line('stepsDown'),
@@ -73,9 +79,9 @@ function byContest({ contest }: Claim): StorySentence | null {
   return by ? say('line.beats', { name: contest.winner, loser: contest.loser, by }) : null;
 }
 
-/** “S4 beats S3” stays true during the exchange of votes only while another server votes for S4. */
-const isStillBacked = ({ actor, contest, because }: Claim, { backed = [] }: WithFacts): boolean =>
-  contest !== null && !because?.isUnusual && backed.some((id) => id === actor);
+/** “S4 beats S3” and “A majority has voted for S4” can stay during the exchange of votes only while another server votes for S4. */
+const isStillBacked = ({ kind, actor, contest, because }: Claim, { backed = [] }: WithFacts): boolean =>
+  (contest !== null || kind === 'enough') && !because?.isUnusual && backed.some((id) => id === actor);
 
 /** If two votes are enough, the count is the first claim that compares them. Then it needs its own line. */
 const isSameCount = (own: Claim, later: Claim): boolean =>
@@ -110,7 +116,8 @@ function together({ rejoining }: WithFacts): StorySentence | null {
   if (rejoining === undefined) return null;
   const { leader, names, isDone, hasLargerId } = rejoining;
   const [first = '', second = ''] = names;
-  return say(isDone ? 'line.rejoined' : 'line.rejoin', { leader, first, second, count: names.length, hasLargerId });
+  const who = { first, second, count: names.length, isPair: names.length === 2 };
+  return say(isDone ? 'line.rejoined' : 'line.rejoin', { ...who, leader, hasLargerId });
 }
 
 /** Servers that rejoin together share one line until the last of them serves. Its line tells once that larger ids do not matter. */

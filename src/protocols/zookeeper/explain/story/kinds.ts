@@ -83,6 +83,8 @@ export interface Claim extends AnyClaim<ClaimKind> {
   readonly candidate?: ProcessId;
   /** Of `votes`: the candidates that have more than one vote. */
   readonly backed?: readonly ProcessId[];
+  /** Of `best`: it leads only by its id, and a server with a larger one is about to vote. */
+  readonly isProvisional?: boolean;
   /** Of a late synchronization and of `follows`: all servers that rejoin, if there are several. */
   readonly rejoining?: Rejoining | undefined;
   /** Of `unsafe`: the write that too few disks have. */

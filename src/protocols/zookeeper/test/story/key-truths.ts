@@ -172,7 +172,7 @@ export const keyTruths = Object.fromEntries(
 );
 
 const routineClaims =
-  'noticed votes enough counted joins sync.equal sync.hasAll sync.empty sync.snapshot follows proposed pending unheard several';
+  'noticed votes best enough counted joins sync.equal sync.hasAll sync.empty sync.snapshot follows proposed pending unheard several';
 const routineReasons = `majority groups enoughLeft stillLeads cut heal.all heal.some heal.none heal.reach emptyDisk emptyLog logEnds
   noticed silent votes vote tie paper notCounted counted elected promised fetched orders serves follows observes regained
   sync.equal sync.hasAll sync.missing sync.empty sync.snapshot sync.inSnapshot
