@@ -1,3 +1,5 @@
+// The time to read a sentence depends on its words.
+import '../../src/cli/provide-texts';
 import { type FlightTime, flightTimes } from '../../test/play/pace';
 import { afterRandomPresses } from '../../test/play/random-presses';
 import { type Press, timedPress, voteTimes } from '../../test/play/timed-press';
