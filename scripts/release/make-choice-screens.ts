@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test';
 import { pressInHeader } from '../../e2e/ensemble-page';
 import { sheetNames } from '../../src/engine/kernel/sheet-names';
 import { recorderIn } from './make-calls';
-import { readStorage, sharedLink, untilOpened } from './page';
+import { characterKeysSwitch, readStorage, sharedLink, untilOpened } from './page';
 import type { ScreenSample } from './samples';
 import { seenOn } from './screens';
 import type { Visit } from './with-page';
@@ -11,7 +11,7 @@ type Unseen = Omit<ScreenSample, 'seen'>;
 
 const place = 'scenario=session-stale-read&step=100';
 
-/** A chosen sheet, flash card, pace or public address. Another browser reads each of them. */
+/** A chosen sheet, flash card, pace or public address, and shortcuts that are off. Another browser reads each of them. */
 export async function makeChoiceScreens(visit: Visit, folder: string): Promise<readonly ScreenSample[]> {
   // Auto would choose another sheet in this run, and at `place`.
   const file = recorderIn(folder).save('with-view.txt', '---\nservers: 3\nview: inside requests\n---\nrun settled\n');
@@ -23,6 +23,7 @@ export async function makeChoiceScreens(visit: Visit, folder: string): Promise<r
     { kind: 'list', link: '#question=the-log.explain-raft', item: 'the-log.explain-raft' },
     await visit(choosePace),
     await visit(chooseAddress),
+    await visit(turnOffCharacterKeys),
   ];
   const samples: ScreenSample[] = [];
   for (const sample of made) samples.push({ ...sample, seen: await visit((page) => seenOn(page, sample, folder)) });
@@ -46,6 +47,13 @@ async function choosePace(page: Page): Promise<Unseen> {
   await untilOpened(page);
   await page.getByTestId('speed').selectOption('explain');
   return { kind: 'pace', link: '', stored: await readStorage(page) };
+}
+
+async function turnOffCharacterKeys(page: Page): Promise<Unseen> {
+  await page.goto('/');
+  await pressInHeader(page, 'workbench');
+  await (await characterKeysSwitch(page)).uncheck();
+  return { kind: 'character keys', link: '', stored: await readStorage(page) };
 }
 
 async function chooseAddress(page: Page): Promise<Unseen> {

@@ -149,3 +149,10 @@ export const reportsOf = (page: Page): Promise<readonly Message[]> => page.evalu
 
 export const sendToFrame = (page: Page, message: Message): Promise<void> =>
   page.evaluate(`reports.length = 0; frames[0].postMessage(${JSON.stringify({ ensemble: 1, ...message })}, origin)`);
+
+/** Opens the list of keys from the Workbench, because `?` may be off. */
+export async function characterKeysSwitch(page: Page): Promise<Locator> {
+  await untilOpened(page);
+  await page.getByTestId('open-keys').click();
+  return page.getByTestId('dialog-keys').getByRole('checkbox');
+}

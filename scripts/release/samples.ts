@@ -105,6 +105,7 @@ export interface ScreenSample {
     | 'zoo.cfg'
     | 'settings'
     | 'pace'
+    | 'character keys'
     | 'public address'
     | 'scenario'
     | 'tool'

@@ -1,8 +1,9 @@
 // Maps the samples of `screens.json` to today's screens.
+
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { FrameLocator, Locator, Page } from '@playwright/test';
-import { dropFile, fillStorage, openFrame, sharedAddress, sharedLink, untilOpened } from './page';
+import { characterKeysSwitch, dropFile, fillStorage, openFrame, sharedAddress, sharedLink, untilOpened } from './page';
 import type { ScreenSample } from './samples';
 
 /** Opens a sample, waits for its `item`, and reads the values on the screen. It reads no sentence of the page. */
@@ -43,6 +44,8 @@ export async function seenOn(
       // The menu has only the speeds until Play has started.
       await page.getByTestId('speed').locator('[value=explain]').waitFor({ state: 'attached' });
       return { explainsEveryStep: (await page.getByTestId('speed').inputValue()) === 'explain' };
+    case 'character keys':
+      return { areOn: await (await characterKeysSwitch(page)).isChecked() };
     case 'public address': {
       await untilOpened(page);
       const { origin, pathname } = await sharedAddress(page);
