@@ -4,6 +4,7 @@ import type { Browser, Page } from '@playwright/test';
 import { firstOf, sizesOf, totalOf } from '../../scripts/check-dist.mjs';
 import { createPageServer } from '../../src/cli/page-server';
 import { attachRelay } from '../../src/features/class/relay/relay';
+import { usualPhoneWindow } from '../../src/ui/layout/designs';
 
 /** What a new visitor opens, and the element that they wait for. */
 export interface Wish {
@@ -50,7 +51,7 @@ export async function firstVisit(
   { hash, selector, query }: Wish,
   { locale = 'en-US', isSlow = false, isNeverIdle = false }: Visitor = {},
 ): Promise<Visit> {
-  const viewport = hash.startsWith('#join') ? { width: 390, height: 844 } : { width: 1280, height: 720 };
+  const viewport = hash.startsWith('#join') ? usualPhoneWindow : { width: 1280, height: 720 };
   const context = await browser.newContext({ viewport, locale, serviceWorkers: 'block' });
   context.setDefaultTimeout(patienceMs);
   try {

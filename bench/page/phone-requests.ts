@@ -4,6 +4,7 @@ import { createPageServer } from '../../src/cli/page-server';
 import { lecturerAddress } from '../../src/features/class/model/addresses';
 import { newKey } from '../../src/features/class/model/keys';
 import { attachRelay } from '../../src/features/class/relay/relay';
+import { usualPhoneWindow } from '../../src/ui/layout/designs';
 import { startBrowser } from './served';
 
 /** What a new phone requests of the built page until it shows a question with its picture, and the network is quiet. */
@@ -22,7 +23,7 @@ export async function phoneRequests(dist: string): Promise<readonly string[]> {
     await projector.goto(`${address}#lesson=figure-8&stop=4`);
     await projector.getByTestId('lesson-present').dispatchEvent('click');
     await projector.getByTestId('qr-code').waitFor();
-    const phone = await browser.newPage({ ...options, viewport: { width: 390, height: 844 } });
+    const phone = await browser.newPage({ ...options, viewport: usualPhoneWindow });
     const paths = new Set<string>();
     phone.on('request', (request) => paths.add(new URL(request.url()).pathname));
     await phone.goto(link ?? '');

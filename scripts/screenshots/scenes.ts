@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { pressInHeader } from '../../e2e/ensemble-page';
+import { usualPhoneWindow } from '../../src/ui/layout/designs';
 import { showView } from '../show-view';
 
 /** Brings a new page into the state that a screenshot shows. */
@@ -155,7 +156,7 @@ export const scenes: Readonly<Record<string, Scene>> = {
     await page.getByTestId('history').getByRole('combobox').selectOption({ index: 1 });
   },
   async phone(page) {
-    await page.setViewportSize({ width: 390, height: 844 });
+    await page.setViewportSize(usualPhoneWindow);
     await openAtEnd(page, 'main-job');
   },
 };
