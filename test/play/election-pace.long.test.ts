@@ -84,6 +84,16 @@ describe('during the vote after a kill', () => {
     }
   });
 
+  it('no cause returns to another card after the last change', () => {
+    const { get, changes, reading } = election();
+    const { to, process } = changes.at(-1);
+    const shown = [1, 1.4].map((seconds) => {
+      get().seek(Math.round(instantAt(reading, secondAt(reading, to) + seconds)));
+      return shownCause(get())?.process;
+    });
+    expect(shown).toEqual([process, undefined]);
+  });
+
   it('the tally has every candidate, until one has a majority', () => {
     const { get, changes } = election();
     const shown = changes

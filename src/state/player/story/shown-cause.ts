@@ -16,24 +16,37 @@ const causeSeconds = { least: 0.5, most: 1.3 };
 export function shownCause(state: PlayerState): Cause | undefined {
   const scene = headlineScene(state);
   if (scene === null || !playsQuickly(state)) return scene?.claim.cause;
-  return changedVoteCause(state) ?? scene.claim.cause ?? keyOf(scene, state).claim.cause;
+  const key = keyOf(scene, state);
+  const own = scene.claim.cause ?? key.claim.cause;
+  const change = lastChange(state);
+  const ofChange = change && causeOf(change, state);
+  if (!change || !ofChange) return own;
+  const { reading } = quickRun(state);
+  if (secondAt(reading, state.playhead) - secondAt(reading, change.to) <= causeSeconds.most) return ofChange;
+  // If the cause of the sentence came back, its card would seem to change its vote again.
+  return change.to > key.at && change.process !== own?.process ? undefined : own;
+}
+
+/** The last changed vote, if it has the time for a cause. A user who steps from sentence to sentence gets that of the sentence instead. */
+function lastChange(state: PlayerState): ChangedVote | undefined {
+  const { playhead, isPlaying, isAtSentence, life } = state;
+  if (life !== null || (isAtSentence && !isPlaying)) return undefined;
+  const { changes } = quickRun(state);
+  const change = changes[firstIndex(changes, ({ to }) => to > playhead) - 1];
+  return change && change.least >= causeSeconds.least ? change : undefined;
 }
 
 /** A selector must return the same object each time. */
 const causes = new WeakMap<ChangedVote, Cause | undefined>();
 
-/** Why a card has just changed its vote. A user who steps from sentence to sentence gets the cause of the sentence instead. */
-function changedVoteCause(state: PlayerState): Cause | undefined {
-  const { playhead, isPlaying, isAtSentence, life, entry } = state;
-  if (life !== null || (isAtSentence && !isPlaying)) return undefined;
-  const { changes, reading } = quickRun(state);
-  const change = changes[firstIndex(changes, ({ to }) => to > playhead) - 1];
-  if (change === undefined || change.least < causeSeconds.least) return undefined;
-  if (secondAt(reading, playhead) - secondAt(reading, change.to) > causeSeconds.most) return undefined;
+function causeOf(change: ChangedVote, state: PlayerState): Cause | undefined {
   if (!causes.has(change)) {
     const trace = currentTrace(state);
     const step = stepAt(trace, change.to);
-    causes.set(change, entry.story.changedVoteCause?.(change.process, worldAt(trace, step - 1), worldAt(trace, step)));
+    causes.set(
+      change,
+      state.entry.story.changedVoteCause?.(change.process, worldAt(trace, step - 1), worldAt(trace, step)),
+    );
   }
   return causes.get(change);
 }
