@@ -89,7 +89,7 @@ test('a lecturer drops a deck, adds pictures, two runs and a vote, and gives it 
   ];
   for (const sign of [...signs, ...more.map((_, i) => `text=More ${i + 1}`)]) {
     for (const key of ['End', 'PageDown']) await page.keyboard.press(key);
-    await expect(slide.locator(sign)).toBeVisible();
+    await expect(slide.locator(sign).and(page.locator(':not([aria-live])'))).toBeVisible();
   }
   await expect(slide.getByRole('listitem').last()).toBeInViewport({ ratio: 0.9 });
   expect(errors).toEqual([]);

@@ -105,10 +105,16 @@ test('a student answers each kind of task, and hands the homework in', async ({ 
     await expect(position).toBeVisible();
     await expect(title).toBeFocused();
     await expect(title).toHaveAccessibleDescription(/\w/);
+    if (name === 'who-leads') {
+      await page.keyboard.press('Home');
+      await expect.poll(heard).toContain('Before the question');
+      await page.keyboard.press('End');
+      await expect.poll(heard).toMatch(/Back at the question\..*S\d dead/);
+    }
     if (name === 'write-on-wrong-side')
       await expect(page.getByRole('group', { name: 'The network is split' })).toBeVisible();
     if (name === 'keep-or-switch')
-      expect(await page.getByRole('main').ariaSnapshot()).toContain('The message is from S');
+      expect(await page.getByRole('main').ariaSnapshot()).toMatch(/The message is from S.*zxid \d/);
     if (name === 'zxid-of-new-leader') {
       await tabTo(page.getByRole('textbox', { name: 'Type your answer.' }));
       await page.keyboard.type('5.1\n');

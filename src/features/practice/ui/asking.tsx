@@ -5,8 +5,7 @@ import type { ProtocolEntry } from '../../../engine/kernel/entry';
 import { at } from '../../../engine/kernel/vector';
 import { nameIn } from '../../../engine/kernel/world';
 import { worldAtPlayhead } from '../../../engine/runs/selectors';
-import { asShortMark } from '../../../engine/story/ballot-text';
-import { describePart } from '../../../engine/story/describe-disk';
+import { asShortMark, longLabel } from '../../../engine/story/ballot-text';
 import { sealedPlayer } from '../../../state/page/study-player';
 import { PageProvider } from '../../../state/page/use-page';
 import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
@@ -23,6 +22,7 @@ import { flightsIn, inFlightIn } from '../model/situation';
 import { Headline } from './headline';
 import { Inputs } from './inputs';
 import { PromptPicture } from './prompt-picture';
+import { SpokenPast } from './spoken-past';
 import { useOwnPage } from './use-run';
 import { useSay } from './use-study';
 
@@ -59,13 +59,13 @@ function Question({ entry, prompt, reason, how, answer, isHomework = false }: As
   const say = useSay();
   const player = usePlayerStore();
   const measures = useStoryMeasures();
-  const flying = prompt.by === undefined ? say(inFlightIn(entry, prompt.past)) : '';
+  const isLast = usePlayer(({ step }) => step === prompt.past.steps.length - 1);
+  const flying = prompt.by === undefined && isLast ? say(inFlightIn(entry, prompt.past)) : '';
   // A question begins in the middle of a run, so it repeats what the story explains first.
   const terms = at(useToldRun().telling.scenes, 0)?.claim.terms.slice(0, 2) ?? [];
   const aside = flying || terms.map((term) => t(term)).join('\u2003');
   // The stage draws a message faintly until it knows that it arrives. A single one is what the question is about.
   const [only, other] = prompt.by === undefined && prompt.input !== 'process' ? flightsIn(entry, prompt.past) : [];
-  const isLast = usePlayer(({ step }) => step === prompt.past.steps.length - 1);
   const flight = other === undefined && isLast ? only : undefined;
   const isTapped = prompt.input === 'process';
   useEffect(() => {
@@ -91,11 +91,12 @@ function Question({ entry, prompt, reason, how, answer, isHomework = false }: As
         {!prompt.figure && <Signs prompt={prompt} flight={flight} />}
       </div>
       <Headline claim={say(prompt.asks)} reason={reason ?? say(prompt.hint)} />
+      {!prompt.figure && <SpokenPast isLast={isLast} />}
       {prompt.arrives && (
         <p className="visually-hidden">
           {t('study.arrives', {
             name: prompt.arrives.from,
-            marks: prompt.arrives.tokens.map((token) => describePart(token, t)).join(' '),
+            marks: prompt.arrives.tokens.map((token) => longLabel(token, t)).join(' '),
           })}
         </p>
       )}

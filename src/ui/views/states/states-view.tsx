@@ -127,8 +127,10 @@ function LiveSheet({
   const home = opened && figures.find(({ drawing }) => drawing.states.includes(opened));
   return (
     <>
+      {/* biome-ignore lint/a11y/useSemanticElements: SVG cannot be a fieldset. */}
       <svg
         ref={picture}
+        role="group"
         className="states-picture"
         viewBox={`0 0 ${width} ${height}`}
         aria-label={t('story.states.title')}

@@ -41,8 +41,8 @@ export function PresentTime({ hold, chapters, hint, children, ...lanes }: Presen
     if (moving.attr('transform') !== moveTo(when)) moving.attr('transform', moveTo(when));
   });
   return (
-    // biome-ignore lint/a11y/noSvgWithoutTitle: its slider has a name
-    <svg ref={picture} className="story-time" viewBox={`0 0 ${width} ${bottom}`} data-testid="story-time">
+    // biome-ignore lint/a11y/useSemanticElements: SVG cannot be a fieldset.
+    <svg role="group" ref={picture} className="story-time" viewBox={`0 0 ${width} ${bottom}`} data-testid="story-time">
       <Within layout={layout}>
         <PresentArrows {...lanes} chapters={chapters} now={now} />
         <Locks {...lanes} until={positionOf(scale, now)} />
