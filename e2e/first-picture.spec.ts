@@ -111,15 +111,19 @@ test('the page replaces its first picture without moving any text', async ({ bro
   }
 });
 
-test('on phones of any height, the first picture has Kill where the page will have it', async ({ page }) => {
+test('on phones of any size, the first picture has Kill where the page will have it', async ({ page }) => {
   const places = async () => {
-    const tops = [];
-    for (const height of [600, 727, 839]) {
-      await page.setViewportSize({ width: 390, height });
+    const boxes = [];
+    for (const [width, height] of [
+      [360, 600],
+      [393, 727],
+      [412, 839],
+    ]) {
+      await page.setViewportSize({ width, height });
       await page.evaluate(() => new Promise(requestAnimationFrame));
-      tops.push((await page.locator('.act-buttons:visible').boundingBox()).y);
+      boxes.push(await page.locator('.act-buttons:visible').boundingBox());
     }
-    return tops;
+    return boxes;
   };
   await openWithoutLife(page);
   await expect(claim(page)).toHaveCount(1);

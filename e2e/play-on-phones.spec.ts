@@ -1,4 +1,4 @@
-import { claim, openPage, server, stage, toEnd } from './ensemble-page';
+import { claim, openPage, pressInHeader, server, stage, toEnd } from './ensemble-page';
 import { leastSideways, leastUpright, sideways, tablet, tapInSight, upright } from './phones';
 import { expect, type Page, test } from './test';
 
@@ -56,6 +56,19 @@ for (const [name, phone] of Object.entries({ upright: leastUpright, sideways: le
 for (const [name, phone] of Object.entries({ upright, sideways }))
   test.describe(name, () => {
     test.use(phone);
+
+    test('a talk has all its buttons in sight, behind dots that cover nothing', async ({ page }) => {
+      await openPage(page);
+      await pressInHeader(page, 'present');
+      const neighbour = page.locator('.presenter :is(.header-more, .presenter-signs > span)');
+      const { x, width } = await neighbour.boundingBox();
+      expect(x + width).toBeLessThanOrEqual(phone.viewport.width - 39);
+      await page.touchscreen.tap(phone.viewport.width - 20, 20);
+      for (const button of await page.locator('.presenter-bar > button').all())
+        await expect(button).toBeInViewport({ ratio: 0.98 });
+      await tapInSight(page.getByTestId('presenter-leave'));
+      await expect(page.getByTestId('presenter')).toHaveCount(0);
+    });
 
     test('a finger kills the leader, opens a view and undoes the kill, without scrolling', async ({ page }) => {
       await page.goto('/#scenario=main-job');
