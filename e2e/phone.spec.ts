@@ -48,7 +48,7 @@ test('a tap elsewhere closes the verbs of a server', async ({ page }) => {
     if (place === timeLine) await showView(page, 'time');
     await server(page, 'S1').tap();
     await expect(verbs).toBeVisible();
-    await place.tap({ position: { x: 20, y: 5 } });
+    await place.tap({ position: { x: 20, y: 20 } });
     await expect(verbs).toBeHidden();
   }
   await server(page, 'S1').tap();

@@ -1,4 +1,4 @@
-import { claim, openPage, pressInHeader, server, stage, toEnd } from './ensemble-page';
+import { claim, openPage, server, stage, toEnd } from './ensemble-page';
 import { leastSideways, leastUpright, sideways, tablet, tapInSight, upright } from './phones';
 import { expect, type Page, test } from './test';
 
@@ -59,7 +59,8 @@ for (const [name, phone] of Object.entries({ upright, sideways }))
 
     test('a talk has all its buttons in sight, behind dots that cover nothing', async ({ page }) => {
       await openPage(page);
-      await pressInHeader(page, 'present');
+      if (name === 'upright') await tapInSight(page.getByTestId('open-menu'));
+      await tapInSight(page.getByTestId('present'));
       const neighbour = page.locator('.presenter :is(.header-more, .presenter-signs > span)');
       const { x, width } = await neighbour.boundingBox();
       expect(x + width).toBeLessThanOrEqual(phone.viewport.width - 39);

@@ -16,8 +16,6 @@ export function copyWithout(folders) {
   afterAll(() => rmSync(copy, { recursive: true, force: true }));
   /** Throws unless the exit status is 0. */
   const node = (...args) => execFileSync(process.execPath, args, { cwd: copy, encoding: 'utf8', stdio: 'pipe' });
-  // The size does not matter here.
-  const build = (...args) =>
-    node('node_modules/vite/bin/vite.js', 'build', '--logLevel', 'error', '--minify', 'false', ...args);
+  const build = (...args) => node('node_modules/vite/bin/vite.js', 'build', '--logLevel', 'error', ...args);
   return { copy, node, build };
 }

@@ -51,7 +51,7 @@ it.each([
   ['run 1s; from here; crash S3; until settled', 'S3 dies.'],
   ['from here; S1 create /a "1"; until settled; crash S1; until settled; start S1', 'S1 dies.'],
   ['crash S1; until settled; from here; S2 create /a "1"; until settled', 'A client asks S2: create /a'],
-  ['crash S3; from here; until settled', 'S2 notices that S3 is down.'],
+  ['crash S3; from here; until settled', 'At first, each server votes for itself.'],
   ['crash S3; from here', 'S3 dies.'],
 ])('the headline of a new stop names its act, and not its end: %s', (lines, headline) => {
   const text = `## watch: One.\n~~~stage\nopen {servers: 3}\nuntil settled\n${lines.replaceAll('; ', '\n')}\n~~~\n`;

@@ -8,7 +8,7 @@ import { diagramAt, layOut } from '../../src/engine/messages/diagram/live-layout
 import { sizes } from '../../src/engine/messages/diagram/shapes';
 import { exchangeOf } from '../../src/engine/messages/exchange';
 import { stepAt } from '../../src/engine/runs/timeline';
-import { choicesHeight } from '../../src/ui/views/messages/choices';
+import { choicesHeights } from '../../src/ui/views/messages/choices';
 import { columnsIn } from '../../src/ui/views/messages/columns';
 import { rowsOfStretch, zoomToFit } from '../../src/ui/views/messages/stop-window';
 import { performedOnce } from './performed-once';
@@ -34,8 +34,8 @@ async function pictureOf(id, room, stretch = stretchOf(stops.get(id), true), lan
   const exchange = exchangeOf(trace, entry.portrait, await entry.annotator());
   const columns = columnsIn(room.width / room.zoom, chooseLanes(exchange, to), null);
   const layout = layOut(exchange, { ...columns, showsAll: false, t: createTranslator(language) });
-  const span = rowsOfStretch(exchange, layout, stretch, room.height / room.zoom - choicesHeight);
-  const above = choicesHeight * room.zoom;
+  const span = rowsOfStretch(exchange, layout, stretch, room.height / room.zoom - choicesHeights.mouse);
+  const above = choicesHeights.mouse * room.zoom;
   const zoom = zoomToFit(span, room.height - above, room.zoom);
   return {
     rows: draw(diagramAt(layout, to), span).rows,

@@ -38,7 +38,7 @@ describe('a report', () => {
   it('says why S4 wins', async () => {
     const report = await shipped('main-leader-dies');
     expect(report).toMatch(
-      /^# ZooKeeper: What if the leader dies\?\n\nFive servers, with empty disks\.\n.*\*\*S5 dies\.\*\*\n\n- S4 beats S3.*\n## Who leads\?/s,
+      /^# ZooKeeper: What if the leader dies\?\n\nFive servers, with empty disks\.\n.*\*\*S5 dies\.\*\*\n\n- At first, each server votes for itself\.\n- S4 beats S3.*\n## Who leads\?/s,
     );
     expect(stepRowsOf(report)).toContainEqual([
       '176',

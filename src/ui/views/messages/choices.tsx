@@ -20,7 +20,8 @@ export interface Offer {
 }
 
 /** The height of their own line. A finger needs more than a mouse. */
-export const useChoicesHeight = (): number => (useStoryMeasures().isHandheld ? 40 : 19);
+export const choicesHeights = { mouse: 19, finger: 40 } as const;
+export const useChoicesHeight = (): number => choicesHeights[useStoryMeasures().isHandheld ? 'finger' : 'mouse'];
 
 /** For the box or the plus of a control, and the gap after it. */
 const aroundLabel = 26;
