@@ -3,7 +3,6 @@ import type { Workshop } from '../state/page/compare/second-run';
 import type { PageStore } from '../state/page/contract';
 import { currentState } from '../state/page/current-run';
 import { openTab, playAlone } from '../state/page/open-tab';
-import { resize } from '../state/page/resize';
 import { factsOf, placeOf } from '../state/page/routes';
 import { browserClock } from '../ui/hooks/browser-clock';
 import { missingNotice } from '../ui/hooks/failed-downloads';
@@ -41,7 +40,10 @@ async function loadAndOpen(page: PageStore, choice: RunChoice): Promise<void> {
 
 /** Downloads what a choice needs, and returns the function that opens it. */
 async function load(page: PageStore, choice: RunChoice): Promise<() => void> {
-  if (choice.kind === 'cluster') return () => resize(page, choice.change);
+  if (choice.kind === 'cluster') {
+    const { resize } = await import('../state/page/resize');
+    return () => resize(page, choice.change);
+  }
   if (choice.kind === 'tab') {
     // The user can only have left a run of its other protocols if those have loaded.
     const registry = await loadProtocols(page, choice.tab.protocols.slice(0, 1));

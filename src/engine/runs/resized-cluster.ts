@@ -3,9 +3,7 @@ import { assert } from '../kernel/assert';
 import type { Cluster } from './before-joins';
 import { asRead } from './front-matter-text';
 import type { ScenarioSource } from './registry';
-
-/** The id of a scenario that the menu Cluster has made. */
-export const resizedId = 'resized-cluster';
+import { resizedId } from './resized-id';
 
 const [smallest, largest] = [3, 9];
 const mostNonVoters = 9;

@@ -9,6 +9,7 @@ import { usePair } from '../../state/page/use-page';
 import type { PlayerState } from '../../state/player/contract';
 import { usePlayer, usePlayerStore } from '../../state/player/use-player';
 import { useInvitation } from '../actions/by-hand/use-invitation';
+import { late } from '../late/late';
 import { useLayout } from '../layout/use-layout';
 import { useHeadlineScene, useScene, useStoryMeasures } from '../layout/use-story';
 import { shownTally } from '../stage/places-of';
@@ -18,7 +19,6 @@ import { Caption } from './caption';
 import { useClockNote } from './end-note';
 import { useKeyRequests } from './header-key';
 import { type Help, HelpBox, HelpContext } from './help';
-import { MarksKey } from './marks-key';
 import { Onward, useOnwardWidth } from './onward';
 import { useRunHeading } from './protocol-name';
 import { QuorumRow } from './quorum-row';
@@ -30,6 +30,8 @@ import { UndoButton, useHasUndo } from './undo-button';
 import { useTerms, useTermUses } from './use-terms';
 import './story-talk.css';
 import './handheld-talk.css';
+
+const MarksKey = late(async () => (await import('./marks-key')).MarksKey);
 
 /** Answers the question of the user. The app loads it with the explanations of the protocol, and shows its child until then. */
 export type AnswerType = ComponentType<{ readonly asked: Question; readonly children: JSX.Element }>;

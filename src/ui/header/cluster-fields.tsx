@@ -9,6 +9,7 @@ import { usePageStore, usePair } from '../../state/page/use-page';
 import { usePlayer } from '../../state/player/use-player';
 import { RunLibraryContext, useOpenTab, useTabRuns } from '../hooks/run-library';
 import { useStoryMeasures } from '../layout/use-story';
+import './cluster-fields.css';
 
 /** The size and the variant of the cluster, Start over, and Edit the start. */
 export function ClusterFields({ close }: { close(): void }): JSX.Element {

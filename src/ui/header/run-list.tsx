@@ -5,6 +5,7 @@ import { usePageStore } from '../../state/page/use-page';
 import { usePlayer } from '../../state/player/use-player';
 import { RunLibraryContext, useOpenTab, useTabRuns } from '../hooks/run-library';
 import { ClusterFields } from './cluster-fields';
+import './run-list.css';
 
 interface RunListProps {
   /** The header has no room for a button of its own. */

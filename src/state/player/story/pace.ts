@@ -1,6 +1,6 @@
 import { foundId } from '../../../engine/findings/found-id';
 import type { Registry, ScenarioSource } from '../../../engine/runs/registry';
-import { resizedId } from '../../../engine/runs/resized-cluster';
+import { resizedId } from '../../../engine/runs/resized-id';
 import { isSameRun } from '../../../engine/runs/same-run';
 import { ownId } from '../../../engine/runs/start/own-id';
 import { isChanged } from '../branches/branches';

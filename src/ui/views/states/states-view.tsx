@@ -6,6 +6,7 @@ import type { ProcessId } from '../../../engine/kernel/ids';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { usePlayer } from '../../../state/player/use-player';
 import { Button, Tabs } from '../../controls';
+import { late } from '../../late/late';
 import type { ViewProps } from '../../layout/box';
 import { useLeastText } from '../use-least-text';
 import { AddObserver } from './add-observer';
@@ -16,10 +17,11 @@ import { type Controls, FigurePicture } from './figure-picture';
 import { type Point, written } from './geometry';
 import { type Moment, movedLast } from './moment';
 import type { Sheet } from './sheets';
-import { StateDetails } from './state-details';
 import { useMoment } from './use-moment';
 import { useTravel } from './use-travel';
 import { fullName, type Wording, wordingOf } from './wording';
+
+const StateDetails = late(async () => (await import('./state-details')).StateDetails);
 
 /** The state charts of the run, with each process as a token on its state. */
 export function StatesView({ box, isEditable = false }: ViewProps): JSX.Element | null {

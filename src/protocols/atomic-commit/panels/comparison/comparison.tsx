@@ -12,13 +12,13 @@ import { Cover } from '../../../../ui/modal/cover';
 import { type FaultName, faultNames, type VariantName } from '../../explain/faults/fault-run';
 import { type Moment, sameMoment } from '../../explain/faults/moments';
 import { type Outcome, resultOf } from '../../explain/faults/outcome';
+import styles from './comparison.css?url';
 import { faultText } from './deed-text';
 import { faultRunsOf, useMissingRuns } from './fault-runs';
 import { FieldRow } from './field-row';
 import { FieldSign } from './field-sign';
+import phoneStyles from './phone.css?url';
 import { ResultRow } from './result-row';
-import './comparison.css';
-import './phone.css';
 
 /** The first of each row is the protocol of the papers. */
 const variantsOf = [
@@ -168,6 +168,8 @@ export function Comparison({ registry }: { readonly registry: Registry }): JSX.E
           {stepButton('later', (places[1] ?? 0) + 1)}
         </div>
       </section>
+      <link rel="stylesheet" href={styles} precedence="late" />
+      <link rel="stylesheet" href={phoneStyles} precedence="late" />
     </Cover>
   );
 }
