@@ -31,6 +31,8 @@ export function resolve(specifier, context, nextResolve) {
 /** @type {import('node:module').LoadHook} */
 export function load(url, context, nextLoad) {
   if (url.endsWith('.css')) return { format: 'module', source: '', shortCircuit: true };
+  if (url.endsWith('.css?url'))
+    return { format: 'module', source: `export default ${JSON.stringify(url)};`, shortCircuit: true };
   if (url.endsWith(gifEncoder)) return nextLoad(url, { ...context, format: 'module' });
   if (!isTypeScript(url)) return nextLoad(url, context);
   return { format: 'module', source: cachedTransform(fileURLToPath(url)), shortCircuit: true };
