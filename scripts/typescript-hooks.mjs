@@ -23,7 +23,8 @@ export function resolve(specifier, context, nextResolve) {
       conditions: context.conditions.filter((each) => each !== 'development'),
     });
   const { parentURL = '' } = context;
-  const endings = specifier.startsWith('.') && isTypeScript(parentURL) ? ['.ts', '.tsx', '/index.ts'] : [];
+  const isModule = specifier.startsWith('.') && !specifier.endsWith('?url');
+  const endings = isModule && isTypeScript(parentURL) ? ['.ts', '.tsx', '/index.ts'] : [];
   const found = endings.map((ending) => new URL(specifier + ending, parentURL)).find(existsSync);
   return found === undefined ? nextResolve(specifier, context) : { url: found.href, shortCircuit: true };
 }
