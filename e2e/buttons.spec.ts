@@ -45,8 +45,8 @@ test('the user kills, writes, splits and restores on a laptop, a phone and a pro
   await split.click();
   await page.getByRole('button', { name: 'Present', exact: true }).click();
   await expect(page.getByTestId('story')).toHaveAttribute('data-kind', 'projector');
-  await cut.hover();
-  await expect(scissorsTip).toHaveCount(1);
+  // The tip needs a moving mouse, and a single move can come before the talk listens for it.
+  await expect.poll(() => cut.hover().then(() => scissorsTip.count())).toBe(1);
   await expect(row).toHaveCSS('opacity', '1');
   await expect(row).toHaveCSS('opacity', '0');
   await expect(cut).toHaveCSS('opacity', '0');
