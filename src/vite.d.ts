@@ -18,7 +18,7 @@ declare module 'virtual:scenario-homes' {
 
 /** The first protocol of the course, and its first scenario. They are in the page's first file (`scripts/vite-scenarios.mjs`). */
 declare module 'virtual:first-protocol' {
-  export const entries: readonly import('./engine/kernel/entry').ProtocolEntry[];
+  export const entries: readonly import('./engine/contract/entry').ProtocolEntry[];
   export const files: import('./protocols/package').ProtocolFiles;
   export const parts: import('./engine/scenario/parts').Parts;
 }

@@ -1,8 +1,8 @@
 import { check } from '../../src/engine/checker/check';
 import { questionFor, smallSetup } from '../../src/engine/checker/question';
 import { finished } from '../../src/engine/checker/search';
+import type { Plan } from '../../src/engine/contract/model';
 import { assert } from '../../src/engine/kernel/assert';
-import type { Plan } from '../../src/engine/kernel/model';
 import type { ProtocolTypes } from '../../src/engine/kernel/protocol';
 import { packages } from '../../src/protocols/packages';
 import { counts, noLimits } from '../../test/checker/labs/counts';

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { entries } from '../../src/cli/entries';
-import type { ProtocolEntry } from '../../src/engine/kernel/entry';
+import type { ProtocolEntry } from '../../src/engine/contract/entry';
 import { linkOf } from '../../src/engine/sharing/link';
 import { savedRunOf } from '../../src/engine/sharing/save-run';
 import { type ButtonId, pressButton } from '../../src/state/player/acts/buttons';

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { pressInHeader } from '../../e2e/ensemble-page';
-import { sheetNames } from '../../src/engine/kernel/sheet-names';
+import { sheetNames } from '../../src/engine/contract/sheet-names';
 import { recorderIn } from './make-calls';
 import { characterKeysSwitch, readStorage, sharedLink, untilOpened } from './page';
 import type { ScreenSample } from './samples';

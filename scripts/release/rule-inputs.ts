@@ -1,9 +1,9 @@
 // What a user's function gets in a run. No file of a run contains that.
 import { loadScript } from '../../src/cli/load-script';
 import { sandbox } from '../../src/cli/sandbox';
+import { type Exam, sourceOf } from '../../src/engine/contract/exam';
 import { assert } from '../../src/engine/kernel/assert';
 import { provideSandbox } from '../../src/engine/kernel/decision';
-import { type Exam, sourceOf } from '../../src/engine/kernel/exam';
 import { currentRevision } from '../../src/engine/kernel/revision';
 import { toArray } from '../../src/engine/kernel/vector';
 import { frontMatterText } from '../../src/engine/runs/front-matter-text';

@@ -1,6 +1,6 @@
 import { type JSX, useMemo, useState } from 'react';
+import { impossibleStart } from '../engine/contract/answers';
 import { useWords } from '../engine/i18n/use-words';
-import { impossibleStart } from '../engine/kernel/answers';
 import { currentTrace } from '../engine/runs/selectors';
 import { usePage } from '../state/page/use-page';
 import { usePlayer } from '../state/player/use-player';

@@ -1,4 +1,4 @@
-import type { Model } from '../engine/kernel/model';
+import type { Model } from '../engine/contract/model';
 import type { Measured } from '../engine/runs/counted-write';
 import type { Registry } from '../engine/runs/registry';
 import type { BuildOffer } from '../engine/runs/start/cluster-draft';

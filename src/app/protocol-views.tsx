@@ -1,5 +1,5 @@
 import { type ComponentProps, type JSX, use, useEffect } from 'react';
-import type { Question } from '../engine/kernel/describe';
+import type { Question } from '../engine/contract/describe';
 import { Presenter } from '../features/present/ui/presenter';
 import { Answer } from '../features/search/ui/answer';
 import { Inspector } from '../features/workbench/ui/inspector/inspector';

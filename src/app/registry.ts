@@ -1,8 +1,8 @@
 import * as firstProtocol from 'virtual:first-protocol';
+import type { Algorithm } from '../engine/contract/algorithm';
+import type { ProtocolEntry } from '../engine/contract/entry';
 import type { LanguageTag } from '../engine/i18n/languages';
 import { addTextSource, loadTexts, textSourceOf } from '../engine/i18n/load-texts';
-import type { Algorithm } from '../engine/kernel/algorithm';
-import type { ProtocolEntry } from '../engine/kernel/entry';
 import type { Registry } from '../engine/runs/registry';
 import type { ProtocolFiles, ProtocolPackage } from '../protocols/package';
 import { packages } from '../protocols/packages';

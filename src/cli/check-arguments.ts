@@ -1,5 +1,5 @@
+import type { Bounds } from '../engine/contract/model';
 import type { LanguageTag } from '../engine/i18n/languages';
-import type { Bounds } from '../engine/kernel/model';
 
 export interface CheckRequest {
   readonly type: 'check';

@@ -1,10 +1,10 @@
 import { diskSearchPlan, growthForSlowWrites } from '../engine/checker/disk-search';
 import { smallSetup, trialFor, trialsOf, widened } from '../engine/checker/question';
+import type { Asked, Model, Plan } from '../engine/contract/model';
+import type { Wanted } from '../engine/contract/reach';
 import { reachPlan, stoppedAtStart } from '../engine/findings/reach-plan';
 import type { ProcessId } from '../engine/kernel/ids';
-import type { Asked, Model, Plan } from '../engine/kernel/model';
 import type { ProtocolTypes } from '../engine/kernel/protocol';
-import type { Wanted } from '../engine/kernel/reach';
 import { perform } from '../engine/scenario/play';
 import type { Script } from '../engine/scenario/script';
 import type { CheckRequest } from './check-arguments';

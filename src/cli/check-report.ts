@@ -1,5 +1,6 @@
 import type { Finding, Question } from '../engine/checker/check';
 import { trialFor } from '../engine/checker/question';
+import type { Model } from '../engine/contract/model';
 import {
   askSentence,
   batchSentences,
@@ -20,10 +21,9 @@ import { foundText } from '../engine/findings/found-text';
 import { goalOf, reachedIn } from '../engine/findings/reach-plan';
 import type { Translate } from '../engine/i18n/translator';
 import { failedCall, failedCallId, failureSentence } from '../engine/kernel/code';
-import type { Sentence } from '../engine/kernel/describe';
-import type { Model } from '../engine/kernel/model';
 import type { ProtocolTypes } from '../engine/kernel/protocol';
 import { repeat } from '../engine/kernel/run';
+import type { Sentence } from '../engine/kernel/sentence';
 import { nameIn } from '../engine/kernel/world';
 import type { Script } from '../engine/scenario/script';
 import type { Answer } from './answer';

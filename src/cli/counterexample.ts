@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import { mostOfEach } from '../engine/checker/moves';
 import { smallSetup, trialFor } from '../engine/checker/question';
+import type { Model, Plan } from '../engine/contract/model';
 import { faultsOf } from '../engine/findings/check-words';
-import type { Model, Plan } from '../engine/kernel/model';
 import type { ProtocolTypes } from '../engine/kernel/protocol';
 import { cutScenario } from '../engine/scenario/front-matter';
 import type { Script } from '../engine/scenario/script';

@@ -1,4 +1,3 @@
-import { createTranslator, type Translate } from '../engine/i18n/translator';
 import {
   type Answers,
   booted,
@@ -7,8 +6,9 @@ import {
   originTopics,
   type Report,
   type Topic,
-} from '../engine/kernel/answers';
-import type { ProtocolEntry } from '../engine/kernel/entry';
+} from '../engine/contract/answers';
+import type { ProtocolEntry } from '../engine/contract/entry';
+import { createTranslator, type Translate } from '../engine/i18n/translator';
 import type { ProtocolTypes } from '../engine/kernel/protocol';
 import { nameIn } from '../engine/kernel/world';
 import type { AnyTrace } from '../engine/runs/any-trace';

@@ -1,8 +1,8 @@
 import * as v from 'valibot';
 import { languages } from '../engine/i18n/languages';
 import { createTranslator } from '../engine/i18n/translator';
-import type { Sentence } from '../engine/kernel/describe';
 import { currentRevision } from '../engine/kernel/revision';
+import type { Sentence } from '../engine/kernel/sentence';
 import { cutScenario } from '../engine/scenario/front-matter';
 import { isHtml, largestHtmlFile } from '../engine/sharing/one-file/html-file';
 import {

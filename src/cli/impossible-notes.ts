@@ -1,5 +1,5 @@
+import { impossibleStart } from '../engine/contract/answers';
 import type { Translate } from '../engine/i18n/translator';
-import { impossibleStart } from '../engine/kernel/answers';
 import type { ProtocolTypes } from '../engine/kernel/protocol';
 import type { Script } from '../engine/scenario/script';
 

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { ProtocolEntry } from '../engine/kernel/entry';
+import type { ProtocolEntry } from '../engine/contract/entry';
 import { inOrder } from '../engine/lessons/contents';
 import { courseHome } from '../engine/lessons/home';
 import type { Lesson } from '../engine/lessons/lesson';

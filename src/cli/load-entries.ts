@@ -1,5 +1,5 @@
+import type { ProtocolEntry } from '../engine/contract/entry';
 import type { LanguageTag } from '../engine/i18n/languages';
-import type { ProtocolEntry } from '../engine/kernel/entry';
 import { type Naming, packagesFor } from '../protocols/packages-for';
 import { provideProtocolTexts } from './load-texts';
 

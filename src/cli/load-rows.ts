@@ -1,7 +1,7 @@
+import type { ProtocolEntry } from '../engine/contract/entry';
 import type { LanguageTag } from '../engine/i18n/languages';
-import type { Sentence } from '../engine/kernel/describe';
-import type { ProtocolEntry } from '../engine/kernel/entry';
 import type { ProtocolTypes } from '../engine/kernel/protocol';
+import type { Sentence } from '../engine/kernel/sentence';
 import { freshDraft } from '../engine/runs/start/draft';
 import { longestPaste, paste, pasteRows } from '../engine/runs/start/paste';
 import { readStart } from '../engine/runs/start/read-start';

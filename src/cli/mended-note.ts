@@ -1,5 +1,5 @@
+import type { ProtocolEntry } from '../engine/contract/entry';
 import type { Translate } from '../engine/i18n/translator';
-import type { ProtocolEntry } from '../engine/kernel/entry';
 import type { ProtocolTypes } from '../engine/kernel/protocol';
 import { revisionOf } from '../engine/kernel/revision';
 import type { Trace } from '../engine/kernel/trace';

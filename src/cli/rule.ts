@@ -1,11 +1,11 @@
+import type { ProtocolEntry } from '../engine/contract/entry';
+import { type Exam, type RuleTexts, sourceOf, type WritableRule } from '../engine/contract/exam';
 import { examine } from '../engine/exam/examine';
 import { missedSentence } from '../engine/exam/missed-sentence';
 import type { Verdict } from '../engine/exam/verdict';
 import { createTranslator, type Translate } from '../engine/i18n/translator';
 import { assert } from '../engine/kernel/assert';
 import { type Failure, failureSentence } from '../engine/kernel/code';
-import type { ProtocolEntry } from '../engine/kernel/entry';
-import { type Exam, type RuleTexts, sourceOf, type WritableRule } from '../engine/kernel/exam';
 import { frontMatterText } from '../engine/runs/front-matter-text';
 import { packages } from '../protocols/packages';
 import type { Answer } from './answer';

@@ -1,5 +1,5 @@
+import type { ProtocolEntry } from '../engine/contract/entry';
 import { createTranslator } from '../engine/i18n/translator';
-import type { ProtocolEntry } from '../engine/kernel/entry';
 import type { ProtocolTypes } from '../engine/kernel/protocol';
 import type { Trace } from '../engine/kernel/trace';
 import { notesIn, type Performance } from '../engine/scenario/play';

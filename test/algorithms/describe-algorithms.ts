@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { entries } from '../../src/cli/entries';
+import type { Algorithm, Handling, Line, Outcome, Value } from '../../src/engine/contract/algorithm';
 import { languages } from '../../src/engine/i18n/languages';
-import type { Algorithm, Handling, Line, Outcome, Value } from '../../src/engine/kernel/algorithm';
 import type { ProtocolTypes } from '../../src/engine/kernel/protocol';
 import { eventName } from '../../src/engine/kernel/run';
 import type { Trace } from '../../src/engine/kernel/trace';

@@ -6,7 +6,7 @@ import { whenDecided } from '../../src/engine/checker/decided';
 import { usualRun } from '../../src/engine/checker/question';
 import { finished, search } from '../../src/engine/checker/search';
 import { type Reductions, spaceOf } from '../../src/engine/checker/space';
-import type { Plan } from '../../src/engine/kernel/model';
+import type { Plan } from '../../src/engine/contract/model';
 import type { ProtocolTypes } from '../../src/engine/kernel/protocol';
 import { repeat } from '../../src/engine/kernel/run';
 import { at, toArray } from '../../src/engine/kernel/vector';

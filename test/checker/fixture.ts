@@ -4,8 +4,8 @@ import { check, type Finding, type Question } from '../../src/engine/checker/che
 import { questionFor, smallSetup } from '../../src/engine/checker/question';
 import { finished, type Limits } from '../../src/engine/checker/search';
 import type { Reductions } from '../../src/engine/checker/space';
-import type { ProtocolEntry } from '../../src/engine/kernel/entry';
-import type { Model, Plan } from '../../src/engine/kernel/model';
+import type { ProtocolEntry } from '../../src/engine/contract/entry';
+import type { Model, Plan } from '../../src/engine/contract/model';
 import type { ProtocolTypes } from '../../src/engine/kernel/protocol';
 import { noLimits } from './labs/counts';
 

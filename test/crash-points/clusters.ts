@@ -1,4 +1,4 @@
-import type { Aftermath, CrashOutcome } from '../../src/engine/kernel/crash-point';
+import type { Aftermath, CrashOutcome } from '../../src/engine/contract/crash-point';
 import { finish } from '../../src/engine/messages/finish';
 import { loadCrashTable } from '../../src/engine/runs/crash-points/list';
 import type { PlayerState, PlayerStore } from '../../src/state/player/contract';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { entries } from '../../src/cli/entries';
+import { together } from '../../src/engine/contract/together';
 import { createTranslator } from '../../src/engine/i18n/translator';
-import { together } from '../../src/engine/kernel/together';
 import { perform } from '../../src/engine/scenario/play';
 import { readScript } from '../../src/engine/scenario/read-script';
 

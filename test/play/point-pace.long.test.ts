@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { entries } from '../../src/cli/entries';
+import { isHoldBack } from '../../src/engine/contract/crash-point';
 import { createTranslator } from '../../src/engine/i18n/translator';
-import { isHoldBack } from '../../src/engine/kernel/crash-point';
 import { inFlight } from '../../src/engine/kernel/intervene';
 import { toArray } from '../../src/engine/kernel/vector';
 import { commandsAfter, ownCommandsAfter } from '../../src/engine/runs/command-text';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import type { Receipt } from '../../src/engine/contract/receipt';
 import { createTranslator } from '../../src/engine/i18n/translator';
-import type { Receipt } from '../../src/engine/kernel/receipt';
 import { rewind } from '../../src/engine/kernel/run';
 import { last } from '../../src/engine/kernel/vector';
 import { outageOf, outageText } from '../../src/engine/story/outage';

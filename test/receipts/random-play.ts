@@ -1,5 +1,5 @@
+import type { ProtocolEntry } from '../../src/engine/contract/entry';
 import { waitingMessages } from '../../src/engine/kernel/by-hand';
-import type { ProtocolEntry } from '../../src/engine/kernel/entry';
 import { extend, intervene } from '../../src/engine/kernel/run';
 import { isRunning, nameIn } from '../../src/engine/kernel/world';
 import type { AnyTrace } from '../../src/engine/runs/any-trace';

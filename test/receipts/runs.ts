@@ -1,5 +1,5 @@
 import { entries } from '../../src/cli/entries';
-import type { ProtocolEntry } from '../../src/engine/kernel/entry';
+import type { ProtocolEntry } from '../../src/engine/contract/entry';
 import type { AnyTrace } from '../../src/engine/runs/any-trace';
 import { perform } from '../../src/engine/scenario/play';
 import { scriptOf } from '../../src/protocols/shared/test/script';

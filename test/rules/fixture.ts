@@ -1,5 +1,5 @@
+import { sourceOf } from '../../src/engine/contract/exam';
 import { loadSandbox } from '../../src/engine/exam/sandbox';
-import { sourceOf } from '../../src/engine/kernel/exam';
 import { frontMatterText } from '../../src/engine/runs/front-matter-text';
 import { perform } from '../../src/engine/scenario/play';
 import { readScript } from '../../src/engine/scenario/read-script';

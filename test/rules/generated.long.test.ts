@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { sourceOf } from '../../src/engine/contract/exam';
 import { examine } from '../../src/engine/exam/examine';
 import { generatedCases } from '../../src/engine/exam/generated-cases';
-import { sourceOf } from '../../src/engine/kernel/exam';
 import { candidateOf, ruleOf, rules, written } from './fixture';
 import data from './testdata/versions.json' with { type: 'json' };
 

@@ -1,10 +1,10 @@
 import { beforeEach, describe, expect, it } from 'vitest';
+import { sourceOf } from '../../src/engine/contract/exam';
 import { examine } from '../../src/engine/exam/examine';
 import { missedSentence } from '../../src/engine/exam/missed-sentence';
 import { hasText } from '../../src/engine/i18n/translator';
 import { failedCall } from '../../src/engine/kernel/code';
 import { callRule, provideSandbox } from '../../src/engine/kernel/decision';
-import { sourceOf } from '../../src/engine/kernel/exam';
 import { candidateOf, played, ruleOf, rules, sandbox, written } from './fixture';
 
 beforeEach(() => provideSandbox(sandbox));

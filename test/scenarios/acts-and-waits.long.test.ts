@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { entries } from '../../src/cli/entries';
+import type { Claim } from '../../src/engine/contract/story';
 import { createTranslator } from '../../src/engine/i18n/translator';
-import type { Claim } from '../../src/engine/kernel/story';
 import { toArray } from '../../src/engine/kernel/vector';
 import { nameIn, processOf } from '../../src/engine/kernel/world';
 import { tell } from '../../src/engine/story/telling';

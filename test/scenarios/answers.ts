@@ -1,10 +1,11 @@
+import type { Explainer, Subject } from '../../src/engine/contract/describe';
+import type { ProtocolEntry } from '../../src/engine/contract/entry';
 import { createTranslator } from '../../src/engine/i18n/translator';
-import type { Explainer, Sentence, Subject } from '../../src/engine/kernel/describe';
-import type { ProtocolEntry } from '../../src/engine/kernel/entry';
 import { requestId } from '../../src/engine/kernel/ids';
 import { inFlight } from '../../src/engine/kernel/intervene';
 import type { ProtocolTypes } from '../../src/engine/kernel/protocol';
 import { worldAt } from '../../src/engine/kernel/run';
+import type { Sentence } from '../../src/engine/kernel/sentence';
 import type { Trace } from '../../src/engine/kernel/trace';
 import { at } from '../../src/engine/kernel/vector';
 import type { World } from '../../src/engine/kernel/world';

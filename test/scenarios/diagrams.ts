@@ -1,5 +1,5 @@
-import { keyOf } from '../../src/engine/kernel/diagram';
-import type { ProtocolEntry } from '../../src/engine/kernel/entry';
+import { keyOf } from '../../src/engine/contract/diagram';
+import type { ProtocolEntry } from '../../src/engine/contract/entry';
 import type { AnyTrace } from '../../src/engine/runs/any-trace';
 import { arrowFor, stateAt, stateChanges } from '../../src/engine/story/state-changes';
 import { changes } from '../../src/engine/trace-formats/moments';

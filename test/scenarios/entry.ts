@@ -1,5 +1,5 @@
+import type { ProtocolEntry } from '../../src/engine/contract/entry';
 import { createTranslator } from '../../src/engine/i18n/translator';
-import type { ProtocolEntry } from '../../src/engine/kernel/entry';
 import { type Performance, perform } from '../../src/engine/scenario/play';
 import { readScript } from '../../src/engine/scenario/read-script';
 import type { Script } from '../../src/engine/scenario/script';

@@ -1,6 +1,6 @@
 import '../../src/cli/provide-texts';
+import type { ProtocolEntry } from '../../src/engine/contract/entry';
 import { createTranslator } from '../../src/engine/i18n/translator';
-import type { ProtocolEntry } from '../../src/engine/kernel/entry';
 import { chooseLanes } from '../../src/engine/messages/choose-lanes';
 import type { Diagram } from '../../src/engine/messages/diagram/diagram';
 import { draw } from '../../src/engine/messages/diagram/draw';

@@ -1,5 +1,5 @@
 import { entries } from '../../src/cli/entries';
-import type { ProtocolEntry } from '../../src/engine/kernel/entry';
+import type { ProtocolEntry } from '../../src/engine/contract/entry';
 import { instant } from '../../src/engine/kernel/ids';
 import { extend } from '../../src/engine/kernel/run';
 import { hasCutLink, nameIn } from '../../src/engine/kernel/world';

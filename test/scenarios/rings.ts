@@ -1,6 +1,6 @@
+import { isToken } from '../../src/engine/contract/story';
 import { languages } from '../../src/engine/i18n/languages';
 import { createTranslator } from '../../src/engine/i18n/translator';
-import { isToken } from '../../src/engine/kernel/story';
 import { at } from '../../src/engine/kernel/vector';
 import { processOf } from '../../src/engine/kernel/world';
 import { worldOf } from '../../src/engine/runs/selectors';

@@ -1,10 +1,10 @@
 import { expect } from 'vitest';
 import { entries } from '../../src/cli/entries';
+import type { ProtocolEntry } from '../../src/engine/contract/entry';
 import { languages } from '../../src/engine/i18n/languages';
 import { createTranslator } from '../../src/engine/i18n/translator';
-import type { Sentence } from '../../src/engine/kernel/describe';
-import type { ProtocolEntry } from '../../src/engine/kernel/entry';
 import type { ProtocolTypes } from '../../src/engine/kernel/protocol';
+import type { Sentence } from '../../src/engine/kernel/sentence';
 import { toArray } from '../../src/engine/kernel/vector';
 import type { ScenarioSource } from '../../src/engine/runs/registry';
 import { currentTrace, worldOf } from '../../src/engine/runs/selectors';

@@ -3,7 +3,7 @@ import { basename, dirname, join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { entries } from '../../src/cli/entries';
 import { shippedScenarios } from '../../src/cli/shipped';
-import { impossibleStart, judgeEnd } from '../../src/engine/kernel/answers';
+import { impossibleStart, judgeEnd } from '../../src/engine/contract/answers';
 import type { ProtocolTypes } from '../../src/engine/kernel/protocol';
 import type { Trace } from '../../src/engine/kernel/trace';
 import { type Performance, perform } from '../../src/engine/scenario/play';

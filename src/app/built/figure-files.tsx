@@ -1,10 +1,10 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { renderToStaticMarkup } from 'react-dom/server';
+import { readSheetView } from '../../engine/contract/sheet-names';
 import { type LanguageTag, languages } from '../../engine/i18n/languages';
 import { createTranslator, provideTexts } from '../../engine/i18n/translator';
 import { WordsContext } from '../../engine/i18n/use-words';
 import { assert } from '../../engine/kernel/assert';
-import { readSheetView } from '../../engine/kernel/sheet-names';
 import { inLanguage } from '../../engine/lessons/lesson-text';
 import type { RunFigure } from '../../engine/questions/run-figure';
 import type { Registry } from '../../engine/runs/registry';

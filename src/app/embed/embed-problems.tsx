@@ -1,6 +1,6 @@
 import type { JSX } from 'react';
 import { useWords } from '../../engine/i18n/use-words';
-import type { Sentence } from '../../engine/kernel/describe';
+import type { Sentence } from '../../engine/kernel/sentence';
 import './embed.css';
 
 /** Replaces the run if its address is not valid. */

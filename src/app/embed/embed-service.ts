@@ -1,7 +1,7 @@
 import { createTranslator } from '../../engine/i18n/translator';
 import { assert } from '../../engine/kernel/assert';
-import type { Sentence } from '../../engine/kernel/describe';
 import { instant, stepIndex } from '../../engine/kernel/ids';
+import type { Sentence } from '../../engine/kernel/sentence';
 import { currentTrace } from '../../engine/runs/selectors';
 import { lastStep } from '../../engine/runs/timeline';
 import type { EmbedReport, EmbedRequest } from '../../engine/sharing/embed-messages';

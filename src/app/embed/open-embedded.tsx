@@ -2,7 +2,7 @@ import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { preferredLanguage } from '../../engine/i18n/languages';
 import { loadTexts } from '../../engine/i18n/load-texts';
-import type { Sentence } from '../../engine/kernel/describe';
+import type { Sentence } from '../../engine/kernel/sentence';
 import { crashLinkIn } from '../../engine/sharing/crash-link';
 import type { EmbedReport } from '../../engine/sharing/embed-messages';
 import { type Embed, readEmbed } from '../../engine/sharing/embed-query';

@@ -1,4 +1,4 @@
-import type { Sentence } from '../../engine/kernel/describe';
+import type { Sentence } from '../../engine/kernel/sentence';
 import { type EmbedReport, type EmbedRequest, enveloped, readRequest } from '../../engine/sharing/embed-messages';
 
 /** The parts of a window that messages to the parent page need. */

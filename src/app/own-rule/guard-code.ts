@@ -1,7 +1,7 @@
 import { createStore, useStore } from 'zustand';
 import type { Code } from '../../engine/kernel/code';
 import { provideSandbox } from '../../engine/kernel/decision';
-import type { Sentence } from '../../engine/kernel/describe';
+import type { Sentence } from '../../engine/kernel/sentence';
 import { type Carrier, currentCarrier } from '../../engine/lessons/carrier';
 import { gate, keyOfCode } from '../../engine/runs/consent';
 import type { PageStore } from '../../state/page/contract';

@@ -1,6 +1,6 @@
 import type { LanguageTag } from '../../engine/i18n/languages';
 import type { Translate } from '../../engine/i18n/translator';
-import type { Sentence } from '../../engine/kernel/describe';
+import type { Sentence } from '../../engine/kernel/sentence';
 import type { Library } from '../../engine/lessons/staging';
 import type { Content } from '../../engine/sharing/one-file/content';
 import type { Answer } from '../answer';

@@ -1,5 +1,5 @@
+import type { Bounds } from '../contract/model';
 import type { ConnectionId, ProcessId } from '../kernel/ids';
-import type { Bounds } from '../kernel/model';
 import type { Effect, ProtocolTypes } from '../kernel/protocol';
 import type { ClientRequest } from '../kernel/world';
 import { Interner } from './intern';

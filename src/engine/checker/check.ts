@@ -1,9 +1,9 @@
+import type { Asked, Bounds, Model } from '../contract/model';
+import type { Wanted } from '../contract/reach';
 import { assert } from '../kernel/assert';
 import { failedCall, failedCallId } from '../kernel/code';
 import { inFlight } from '../kernel/intervene';
-import type { Asked, Bounds, Model } from '../kernel/model';
 import type { ProtocolTypes } from '../kernel/protocol';
-import type { Wanted } from '../kernel/reach';
 import { repeat } from '../kernel/run';
 import type { Recipe, Trace } from '../kernel/trace';
 import { toArray } from '../kernel/vector';

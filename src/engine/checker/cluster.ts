@@ -1,8 +1,8 @@
+import type { Bounds, Model } from '../contract/model';
 import type { InFlight } from '../kernel/agenda';
 import { assert } from '../kernel/assert';
 import { type ConnectionId, connectionId, instant, type ProcessId, stepIndex } from '../kernel/ids';
 import { inFlight } from '../kernel/intervene';
-import type { Bounds, Model } from '../kernel/model';
 import type { ProtocolTypes } from '../kernel/protocol';
 import type { Remembered } from '../kernel/referee';
 import type { Trace } from '../kernel/trace';

@@ -1,4 +1,4 @@
-import type { Bounds, Model } from '../kernel/model';
+import type { Bounds, Model } from '../contract/model';
 import type { ProtocolTypes } from '../kernel/protocol';
 import type { Trace } from '../kernel/trace';
 import { isRunning, type World } from '../kernel/world';

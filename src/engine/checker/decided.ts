@@ -1,5 +1,5 @@
+import type { Bounds, Model, Stake } from '../contract/model';
 import { type ProcessId, type StepIndex, stepIndex } from '../kernel/ids';
-import type { Bounds, Model, Stake } from '../kernel/model';
 import type { ProtocolTypes } from '../kernel/protocol';
 import { intervene, repeat, rewind, worldAfter, worldAt } from '../kernel/run';
 import type { Recipe, Trace } from '../kernel/trace';

@@ -1,4 +1,4 @@
-import type { Bounds, Model, Plan } from '../kernel/model';
+import type { Bounds, Model, Plan } from '../contract/model';
 import type { ProtocolTypes } from '../kernel/protocol';
 import { check, type Finding, type Question } from './check';
 import { reach } from './reach';

@@ -1,7 +1,7 @@
+import type { Model } from '../contract/model';
 import { assert } from '../kernel/assert';
 import { callsIn, hasFailed } from '../kernel/code';
 import { type ConnectionId, instant, type ProcessId } from '../kernel/ids';
-import type { Model } from '../kernel/model';
 import type { Effect, ProcessEvent, ProtocolTypes } from '../kernel/protocol';
 import type { Referee, Seen } from '../kernel/referee';
 import type { Setup } from '../kernel/world';

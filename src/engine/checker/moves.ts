@@ -1,5 +1,5 @@
+import type { Asked, Bounds } from '../contract/model';
 import { instant, requestId } from '../kernel/ids';
-import type { Asked, Bounds } from '../kernel/model';
 import type { ProtocolTypes } from '../kernel/protocol';
 import { choiceId } from './audit';
 import { cutLink, emptyLink, type Head, type Link, type Local, type Reaction, type Signal } from './automata';

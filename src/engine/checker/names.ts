@@ -1,4 +1,4 @@
-import type { Symmetry } from '../kernel/model';
+import type { Symmetry } from '../contract/model';
 import type { ProtocolTypes } from '../kernel/protocol';
 import { type Interner, isMapNode } from './intern';
 import { lowTerm } from './row';

@@ -1,12 +1,12 @@
+import type { ProtocolEntry } from '../contract/entry';
+import type { Bounds, Model, Plan } from '../contract/model';
 import type { Act } from '../kernel/act';
 import { assert } from '../kernel/assert';
 import { mostTestSteps } from '../kernel/code';
-import type { Read } from '../kernel/dialect';
-import type { ProtocolEntry } from '../kernel/entry';
 import { duration } from '../kernel/ids';
 import { runLimits } from '../kernel/limits';
-import type { Bounds, Model, Plan } from '../kernel/model';
 import type { ProtocolTypes, RuleId } from '../kernel/protocol';
+import type { Read } from '../kernel/read-result';
 import { begin, extend, intervene, repeat, runTo } from '../kernel/run';
 import type { Recipe, Trace } from '../kernel/trace';
 import { isRunning, type Setup } from '../kernel/world';

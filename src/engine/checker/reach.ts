@@ -1,4 +1,4 @@
-import type { Model } from '../kernel/model';
+import type { Model } from '../contract/model';
 import { check, type Finding, type Question } from './check';
 import type { Limits, Searching } from './search';
 

@@ -1,7 +1,7 @@
+import type { Asked, Bounds, Goal, Model } from '../contract/model';
+import { reachId, type Wanted } from '../contract/reach';
 import { failedCall, failedCallId } from '../kernel/code';
-import type { Asked, Bounds, Goal, Model } from '../kernel/model';
 import type { ProtocolTypes } from '../kernel/protocol';
-import { reachId, type Wanted } from '../kernel/reach';
 import type { Trace } from '../kernel/trace';
 import { cutLink } from './automata';
 import { Cluster } from './cluster';

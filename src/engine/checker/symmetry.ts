@@ -1,5 +1,5 @@
+import type { Symmetry } from '../contract/model';
 import type { ProcessId } from '../kernel/ids';
-import type { Symmetry } from '../kernel/model';
 import type { ProtocolTypes } from '../kernel/protocol';
 import { cutLink, emptyLink } from './automata';
 import type { Cluster } from './cluster';

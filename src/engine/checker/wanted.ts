@@ -1,8 +1,8 @@
+import type { Model } from '../contract/model';
+import type { Wanted } from '../contract/reach';
 import { assert } from '../kernel/assert';
-import type { Model } from '../kernel/model';
 import { ownValue } from '../kernel/own-value';
 import type { ProtocolTypes } from '../kernel/protocol';
-import type { Wanted } from '../kernel/reach';
 import { rewind } from '../kernel/run';
 import type { Step, Trace } from '../kernel/trace';
 import { at } from '../kernel/vector';

@@ -1,7 +1,7 @@
+import type { Bounds, Model } from '../contract/model';
+import type { Wanted } from '../contract/reach';
 import { isShipped } from '../kernel/code';
-import type { Bounds, Model } from '../kernel/model';
 import type { ProtocolTypes } from '../kernel/protocol';
-import type { Wanted } from '../kernel/reach';
 import type { Trace } from '../kernel/trace';
 import type { World } from '../kernel/world';
 import type { Reaction } from './automata';

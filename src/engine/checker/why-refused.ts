@@ -1,4 +1,4 @@
-import type { Model } from '../kernel/model';
+import type { Model } from '../contract/model';
 import type { ProtocolTypes } from '../kernel/protocol';
 import type { World } from '../kernel/world';
 

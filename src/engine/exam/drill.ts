@@ -1,7 +1,7 @@
+import type { ProtocolEntry } from '../contract/entry';
+import type { Drill } from '../contract/exam';
 import { assert } from '../kernel/assert';
 import { type Code, mostTestSteps } from '../kernel/code';
-import type { ProtocolEntry } from '../kernel/entry';
-import type { Drill } from '../kernel/exam';
 import type { ProtocolTypes } from '../kernel/protocol';
 import { begin } from '../kernel/run';
 import type { Setup } from '../kernel/world';

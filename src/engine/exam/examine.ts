@@ -1,10 +1,10 @@
 import { recipeOf } from '../checker/check';
+import type { ProtocolEntry } from '../contract/entry';
+import type { Exam, KnownCases, WritableRule } from '../contract/exam';
 import { foundParts } from '../findings/found-text';
 import { assert } from '../kernel/assert';
 import { type Call, type Code, callsIn, type RunCode } from '../kernel/code';
 import { callRule } from '../kernel/decision';
-import type { ProtocolEntry } from '../kernel/entry';
-import type { Exam, KnownCases, WritableRule } from '../kernel/exam';
 import { rewind } from '../kernel/run';
 import { toArray } from '../kernel/vector';
 import { runDrill } from './drill';

@@ -1,4 +1,4 @@
-import type { Case, Draw, WritableRule } from '../kernel/exam';
+import type { Case, Draw, WritableRule } from '../contract/exam';
 import { advance, between, seeded } from '../kernel/random';
 
 const largestSize = 12;

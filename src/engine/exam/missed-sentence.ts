@@ -1,5 +1,5 @@
-import type { Sentence } from '../kernel/describe';
-import type { ProtocolEntry } from '../kernel/entry';
+import type { ProtocolEntry } from '../contract/entry';
+import type { Sentence } from '../kernel/sentence';
 import type { Verdict } from './verdict';
 
 /** What a stuck run has not achieved. A protocol has a text `own.missed.WORD` for each expectation of its drills. */

@@ -1,9 +1,9 @@
 import { check } from '../checker/check';
 import { questionFor, smallSetup } from '../checker/question';
+import type { ProtocolEntry } from '../contract/entry';
+import type { Model, Plan } from '../contract/model';
 import { assert } from '../kernel/assert';
 import { type Code, withoutCode } from '../kernel/code';
-import type { ProtocolEntry } from '../kernel/entry';
-import type { Model, Plan } from '../kernel/model';
 import type { ProtocolTypes } from '../kernel/protocol';
 import { begin, repeat } from '../kernel/run';
 import type { AnyTrace } from '../runs/any-trace';

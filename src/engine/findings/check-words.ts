@@ -1,9 +1,9 @@
 import { slack } from '../checker/moves';
-import type { Sentence } from '../kernel/describe';
-import type { ProtocolEntry } from '../kernel/entry';
-import type { Asked, Bounds, Model } from '../kernel/model';
+import type { ProtocolEntry } from '../contract/entry';
+import type { Asked, Bounds, Model } from '../contract/model';
+import type { Wanted } from '../contract/reach';
 import type { Facts, ProtocolTypes, RuleId } from '../kernel/protocol';
-import type { Wanted } from '../kernel/reach';
+import type { Sentence } from '../kernel/sentence';
 import type { Recipe } from '../kernel/trace';
 import { nameIn } from '../kernel/world';
 

@@ -1,8 +1,8 @@
+import type { ProtocolEntry } from '../contract/entry';
+import type { Cell } from '../contract/story';
 import type { Translate } from '../i18n/translator';
-import type { Sentence } from '../kernel/describe';
-import type { ProtocolEntry } from '../kernel/entry';
 import { isSave, worldAt } from '../kernel/run';
-import type { Cell } from '../kernel/story';
+import type { Sentence } from '../kernel/sentence';
 import { at, toArray } from '../kernel/vector';
 import { nameIn } from '../kernel/world';
 import type { AnyTrace } from '../runs/any-trace';

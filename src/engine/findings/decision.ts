@@ -1,8 +1,8 @@
 import type { Decided } from '../checker/decided';
-import type { Sentence } from '../kernel/describe';
-import type { Model } from '../kernel/model';
+import type { Model } from '../contract/model';
 import type { Facts } from '../kernel/protocol';
 import { worldAt } from '../kernel/run';
+import type { Sentence } from '../kernel/sentence';
 import { hasCutLink, nameIn } from '../kernel/world';
 import type { AnyTrace } from '../runs/any-trace';
 import { instantOf } from '../runs/timeline';

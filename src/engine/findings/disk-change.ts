@@ -1,9 +1,9 @@
+import type { ProtocolEntry } from '../contract/entry';
+import { isToken, type Place, type StorySentence, type Token } from '../contract/story';
 import type { Translate } from '../i18n/translator';
-import type { Sentence } from '../kernel/describe';
-import type { ProtocolEntry } from '../kernel/entry';
 import type { ProcessId } from '../kernel/ids';
 import { worldAt } from '../kernel/run';
-import { isToken, type Place, type StorySentence, type Token } from '../kernel/story';
+import type { Sentence } from '../kernel/sentence';
 import { nameIn, processOf } from '../kernel/world';
 import type { AnyTrace, AnyWorld } from '../runs/any-trace';
 import { describeDisk } from '../story/describe-disk';

@@ -1,8 +1,8 @@
+import type { ProtocolEntry } from '../contract/entry';
+import type { Goal } from '../contract/model';
 import type { InFlight } from '../kernel/agenda';
-import type { ProtocolEntry } from '../kernel/entry';
 import type { ProcessId, StepIndex } from '../kernel/ids';
 import { inFlight } from '../kernel/intervene';
-import type { Goal } from '../kernel/model';
 import type { ProcessEvent, ProtocolTypes } from '../kernel/protocol';
 import { eventName, repeat, rewind, worldAt } from '../kernel/run';
 import { last, slice, toArray } from '../kernel/vector';

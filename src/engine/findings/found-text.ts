@@ -1,5 +1,5 @@
-import type { ProtocolEntry } from '../kernel/entry';
-import type { Goal } from '../kernel/model';
+import type { ProtocolEntry } from '../contract/entry';
+import type { Goal } from '../contract/model';
 import type { ProtocolTypes } from '../kernel/protocol';
 import { revisionOf } from '../kernel/revision';
 import { repeat } from '../kernel/run';

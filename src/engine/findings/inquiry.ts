@@ -1,4 +1,4 @@
-import type { Bounds } from '../kernel/model';
+import type { Bounds } from '../contract/model';
 import type { ProtocolTypes, RuleId } from '../kernel/protocol';
 import type { Setup } from '../kernel/world';
 import type { Sought } from './reach-plan';

@@ -1,7 +1,7 @@
-import type { Sentence } from '../kernel/describe';
-import type { ProtocolEntry } from '../kernel/entry';
+import type { ProtocolEntry } from '../contract/entry';
 import { inFlight } from '../kernel/intervene';
 import { worldAt } from '../kernel/run';
+import type { Sentence } from '../kernel/sentence';
 import { at } from '../kernel/vector';
 import { nameIn } from '../kernel/world';
 import type { AnyTrace } from '../runs/any-trace';

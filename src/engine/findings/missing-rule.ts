@@ -1,10 +1,10 @@
+import type { ProtocolEntry } from '../contract/entry';
+import type { Model } from '../contract/model';
 import type { Translate } from '../i18n/translator';
-import type { Sentence } from '../kernel/describe';
-import type { ProtocolEntry } from '../kernel/entry';
 import { type Instant, instant, type StepIndex, stepIndex } from '../kernel/ids';
-import type { Model } from '../kernel/model';
 import type { Facts } from '../kernel/protocol';
 import { actorOf, eventName, worldAt } from '../kernel/run';
+import type { Sentence } from '../kernel/sentence';
 import { at, last, slice, toArray } from '../kernel/vector';
 import { isRunning, nameIn, processOf } from '../kernel/world';
 import type { AnyTrace } from '../runs/any-trace';

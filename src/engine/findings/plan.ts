@@ -1,7 +1,7 @@
 import { countsIn } from '../checker/counters';
 import { noFaults, questionFor, smallSetup, trialFor, trialsOf, widened, withOpening } from '../checker/question';
-import type { ProtocolEntry } from '../kernel/entry';
-import type { Model, Plan } from '../kernel/model';
+import type { ProtocolEntry } from '../contract/entry';
+import type { Model, Plan } from '../contract/model';
 import type { ProtocolTypes } from '../kernel/protocol';
 import { repeat } from '../kernel/run';
 import type { Setup, World } from '../kernel/world';

@@ -1,9 +1,9 @@
+import type { VerbHelp } from '../contract/dialect';
+import type { ProtocolEntry } from '../contract/entry';
+import type { Model } from '../contract/model';
+import type { Wanted } from '../contract/reach';
 import type { Translate } from '../i18n/translator';
-import type { VerbHelp } from '../kernel/dialect';
-import type { ProtocolEntry } from '../kernel/entry';
-import type { Model } from '../kernel/model';
 import type { ProtocolTypes } from '../kernel/protocol';
-import type { Wanted } from '../kernel/reach';
 import { begin } from '../kernel/run';
 import type { Setup } from '../kernel/world';
 import { readCommand } from '../scenario/script';

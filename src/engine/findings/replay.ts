@@ -1,5 +1,5 @@
 import { recipeOf } from '../checker/check';
-import type { ProtocolEntry } from '../kernel/entry';
+import type { ProtocolEntry } from '../contract/entry';
 import type { ProtocolTypes } from '../kernel/protocol';
 import { repeat } from '../kernel/run';
 import type { Recipe } from '../kernel/trace';

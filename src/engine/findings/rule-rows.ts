@@ -1,4 +1,4 @@
-import type { Model } from '../kernel/model';
+import type { Model } from '../contract/model';
 import type { Bug, RuleId } from '../kernel/protocol';
 
 /** A safety rule in the table of rules. */

@@ -1,5 +1,5 @@
+import type { ProtocolEntry } from '../contract/entry';
 import type { Translate } from '../i18n/translator';
-import type { ProtocolEntry } from '../kernel/entry';
 import { actorOf, arrivalIn, isSave, worldAt } from '../kernel/run';
 import { at, slice } from '../kernel/vector';
 import { nameIn } from '../kernel/world';

@@ -1,10 +1,11 @@
 import { smallSetup } from '../checker/question';
+import type { RuleRemark } from '../contract/describe';
+import type { ProtocolEntry } from '../contract/entry';
+import type { Plan } from '../contract/model';
 import type { Translate } from '../i18n/translator';
 import { failedCallId, isShipped } from '../kernel/code';
-import type { RuleRemark, Sentence } from '../kernel/describe';
-import type { ProtocolEntry } from '../kernel/entry';
-import type { Plan } from '../kernel/model';
 import type { Facts, ProtocolTypes, RuleId } from '../kernel/protocol';
+import type { Sentence } from '../kernel/sentence';
 import type { AnyTrace } from '../runs/any-trace';
 import { rulesText } from './check-words';
 import type { FoundRun } from './found-run';

@@ -1,10 +1,10 @@
+import type { ProtocolEntry } from '../contract/entry';
+import type { Cell, Place, StorySentence } from '../contract/story';
 import type { Translate } from '../i18n/translator';
-import type { Sentence } from '../kernel/describe';
-import type { ProtocolEntry } from '../kernel/entry';
 import type { ProcessId } from '../kernel/ids';
 import type { Facts, ProtocolTypes } from '../kernel/protocol';
 import { actorOf, repeat, rewind, worldAt } from '../kernel/run';
-import type { Cell, Place, StorySentence } from '../kernel/story';
+import type { Sentence } from '../kernel/sentence';
 import type { Step } from '../kernel/trace';
 import { at, slice, toArray } from '../kernel/vector';
 import { nameIn, processOf } from '../kernel/world';

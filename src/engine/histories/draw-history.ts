@@ -1,4 +1,4 @@
-import type { Dice, Puzzle } from '../kernel/puzzle';
+import type { Dice, Puzzle } from '../contract/puzzle';
 import { markedIn } from './conflict';
 import { isReadOnly, nil, type Operation, precedes } from './operation';
 import { type Verdict, verdictOn } from './verdict';

@@ -1,4 +1,4 @@
-import type { Access } from '../kernel/access';
+import type { Access } from '../contract/access';
 import { halfWidth } from '../text/typed-signs';
 import { nil, type Operation } from './operation';
 import { declarationsOf, lineText } from './write-history';

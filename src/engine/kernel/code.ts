@@ -1,5 +1,5 @@
-import type { Sentence } from './describe';
 import type { ProtocolTypes, RuleId } from './protocol';
+import type { Sentence } from './sentence';
 import type { Step, Trace } from './trace';
 import { last } from './vector';
 import type { Setup } from './world';

@@ -1,6 +1,6 @@
 import { stepWith } from './decision';
-import type { Problem, Read } from './dialect';
 import type { Protocol, ProtocolTypes } from './protocol';
+import type { Problem, Read } from './read-result';
 import type { Setup } from './world';
 
 /** Increase it when the same setup and acts give other steps, and list the old behaviour with the revision before. */

@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../kernel/entry';
+import type { ProtocolEntry } from '../contract/entry';
 import { instant } from '../kernel/ids';
 import { revisionOf } from '../kernel/revision';
 import { nameIn } from '../kernel/world';

@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../kernel/entry';
+import type { ProtocolEntry } from '../contract/entry';
 import { type Instant, instant } from '../kernel/ids';
 import { runLimits } from '../kernel/limits';
 import type { ProtocolTypes } from '../kernel/protocol';

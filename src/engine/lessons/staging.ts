@@ -1,7 +1,7 @@
+import type { ProtocolEntry } from '../contract/entry';
+import { sheetViews } from '../contract/sheet-names';
 import { linesOf, readHistory } from '../histories/read-history';
-import type { ProtocolEntry } from '../kernel/entry';
 import type { Instant } from '../kernel/ids';
-import { sheetViews } from '../kernel/sheet-names';
 import { countedFromNow } from '../questions/course';
 import type { StepCount } from '../questions/limits';
 import { fail, succeed, type Tried } from '../questions/mistake';

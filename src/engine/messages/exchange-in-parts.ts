@@ -1,5 +1,5 @@
-import type { Annotator } from '../kernel/annotator';
-import type { Portrait } from '../kernel/describe';
+import type { Annotator } from '../contract/annotator';
+import type { Portrait } from '../contract/describe';
 import type { ProtocolTypes } from '../kernel/protocol';
 import { frameInterval } from '../kernel/run';
 import type { Trace } from '../kernel/trace';

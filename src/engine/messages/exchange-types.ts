@@ -1,7 +1,7 @@
-import type { Annotator, LaneMark, MessageLabel, Reception, SharedLane } from '../kernel/annotator';
-import type { Sentence } from '../kernel/describe';
+import type { Annotator, LaneMark, MessageLabel, Reception, SharedLane } from '../contract/annotator';
 import type { Instant, ProcessId, StepIndex } from '../kernel/ids';
 import type { ProtocolTypes } from '../kernel/protocol';
+import type { Sentence } from '../kernel/sentence';
 import type { Trace } from '../kernel/trace';
 
 /** Who tells whom what in a run. What it says of a step never depends on later steps. */

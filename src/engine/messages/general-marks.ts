@@ -1,5 +1,5 @@
+import type { Portrait } from '../contract/describe';
 import type { Act } from '../kernel/act';
-import type { Portrait } from '../kernel/describe';
 import type { ProcessId } from '../kernel/ids';
 import type { Facts, ProtocolTypes } from '../kernel/protocol';
 import type { Step, Trace } from '../kernel/trace';

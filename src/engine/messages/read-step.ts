@@ -1,4 +1,4 @@
-import type { Annotator, StepContext } from '../kernel/annotator';
+import type { Annotator, StepContext } from '../contract/annotator';
 import type { ProcessId } from '../kernel/ids';
 import type { ProtocolTypes } from '../kernel/protocol';
 import { actorOf, isSave } from '../kernel/run';

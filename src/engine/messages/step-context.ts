@@ -1,4 +1,4 @@
-import type { StepContext } from '../kernel/annotator';
+import type { StepContext } from '../contract/annotator';
 import type { ProtocolTypes } from '../kernel/protocol';
 import { actorOf, frameInterval, repeatStep, worldAfter, worldAt } from '../kernel/run';
 import type { Step, Trace } from '../kernel/trace';

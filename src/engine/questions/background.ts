@@ -1,5 +1,5 @@
-import type { ProtocolEntry } from '../kernel/entry';
-import type { SheetView } from '../kernel/sheet-names';
+import type { ProtocolEntry } from '../contract/entry';
+import type { SheetView } from '../contract/sheet-names';
 import type { Texts } from '../scenario/command';
 import type { CutSource } from '../scenario/script';
 import { beginCourse, type Course, countedFromNow, follow } from './course';

@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../kernel/entry';
+import type { ProtocolEntry } from '../contract/entry';
 import type { Instant } from '../kernel/ids';
 import type { ProtocolTypes } from '../kernel/protocol';
 import { begin } from '../kernel/run';

@@ -1,4 +1,4 @@
-import { sheetViews } from '../kernel/sheet-names';
+import { sheetViews } from '../contract/sheet-names';
 import type { Texts } from '../scenario/command';
 import type { Place } from '../scenario/problem';
 import type { CutSource } from '../scenario/script';

@@ -1,4 +1,4 @@
-import { expectedSentence } from '../kernel/dialect';
+import { expectedSentence } from '../contract/dialect';
 import type { Diagnostic, Place } from '../scenario/problem';
 import { studyLimits } from './limits';
 

@@ -1,4 +1,4 @@
-import { readSheetView, type SheetView } from '../kernel/sheet-names';
+import { readSheetView, type SheetView } from '../contract/sheet-names';
 import type { Place } from '../scenario/problem';
 import type { CutSource } from '../scenario/script';
 import { meantAscii } from '../text/typed-signs';

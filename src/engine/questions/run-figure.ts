@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../kernel/entry';
+import type { ProtocolEntry } from '../contract/entry';
 import { type StepIndex, stepIndex } from '../kernel/ids';
 import type { AnyTrace } from '../runs/any-trace';
 import { worldOf } from '../runs/selectors';

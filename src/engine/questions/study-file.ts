@@ -1,4 +1,4 @@
-import { expectedSheetView, readSheetView, type SheetView } from '../kernel/sheet-names';
+import { expectedSheetView, readSheetView, type SheetView } from '../contract/sheet-names';
 import type { Texts } from '../scenario/command';
 import type { Place } from '../scenario/problem';
 import type { CutSource } from '../scenario/script';

@@ -1,5 +1,5 @@
+import type { ProtocolEntry } from '../contract/entry';
 import { carryOver, type Successor } from '../kernel/carry-over';
-import type { ProtocolEntry } from '../kernel/entry';
 import type { ProtocolTypes } from '../kernel/protocol';
 import { atRevision, revisionOf } from '../kernel/revision';
 import { rewind } from '../kernel/run';

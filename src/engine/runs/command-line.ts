@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../kernel/entry';
+import type { ProtocolEntry } from '../contract/entry';
 import type { Instant } from '../kernel/ids';
 import { execute } from '../scenario/execute';
 import type { Diagnostic } from '../scenario/problem';

@@ -1,6 +1,6 @@
+import { isHoldBack } from '../contract/crash-point';
+import type { ProtocolEntry } from '../contract/entry';
 import type { Act } from '../kernel/act';
-import { isHoldBack } from '../kernel/crash-point';
-import type { ProtocolEntry } from '../kernel/entry';
 import type { Instant, StepIndex } from '../kernel/ids';
 import type { ProtocolTypes } from '../kernel/protocol';
 import { rewind } from '../kernel/run';

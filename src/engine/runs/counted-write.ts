@@ -1,10 +1,10 @@
+import type { ProtocolEntry } from '../contract/entry';
+import type { WriteMeasure } from '../contract/write-measure';
 import { assert } from '../kernel/assert';
-import type { ProtocolEntry } from '../kernel/entry';
 import type { StepIndex } from '../kernel/ids';
 import { begin, extend } from '../kernel/run';
 import { last, slice } from '../kernel/vector';
 import { isRunning } from '../kernel/world';
-import type { WriteMeasure } from '../kernel/write-measure';
 import { type CountedCost, costOf } from '../story/write-cost';
 import type { AnyTrace } from './any-trace';
 import { runLine } from './command-line';

@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../kernel/entry';
+import type { ProtocolEntry } from '../contract/entry';
 import { type Instant, type StepIndex, stepIndex } from '../kernel/ids';
 import { extend, rewind } from '../kernel/run';
 import { slice } from '../kernel/vector';

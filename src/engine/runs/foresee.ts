@@ -1,6 +1,6 @@
-import type { ProtocolEntry } from '../kernel/entry';
+import type { ProtocolEntry } from '../contract/entry';
+import { isAtRest } from '../contract/is-at-rest';
 import { instant } from '../kernel/ids';
-import { isAtRest } from '../kernel/is-at-rest';
 import { runLimits } from '../kernel/limits';
 import { extend } from '../kernel/run';
 import { last } from '../kernel/vector';

@@ -1,5 +1,5 @@
-import type { Subject } from '../kernel/describe';
-import type { ProtocolEntry } from '../kernel/entry';
+import type { Subject } from '../contract/describe';
+import type { ProtocolEntry } from '../contract/entry';
 import type { Instant, StepIndex } from '../kernel/ids';
 import type { Texts } from '../scenario/command';
 import type { AnyTrace } from './any-trace';

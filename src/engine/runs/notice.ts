@@ -1,5 +1,5 @@
-import type { Sentence } from '../kernel/describe';
 import type { Facts } from '../kernel/protocol';
+import type { Sentence } from '../kernel/sentence';
 
 /** A message for the user, such as an error or the result of a command. */
 export interface Notice {

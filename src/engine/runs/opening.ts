@@ -1,6 +1,7 @@
-import type { Portrait, Sentence } from '../kernel/describe';
-import type { ProtocolEntry } from '../kernel/entry';
+import type { Portrait } from '../contract/describe';
+import type { ProtocolEntry } from '../contract/entry';
 import type { ProtocolTypes } from '../kernel/protocol';
+import type { Sentence } from '../kernel/sentence';
 import { entryNamed } from '../scenario/entry-named';
 import { notesIn, perform } from '../scenario/play';
 import type { Diagnostic } from '../scenario/problem';

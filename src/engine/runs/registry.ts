@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../kernel/entry';
+import type { ProtocolEntry } from '../contract/entry';
 import type { Parts } from '../scenario/parts';
 
 /** The protocols and scenarios that the page can open. */

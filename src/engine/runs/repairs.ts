@@ -1,6 +1,6 @@
+import { lifeOf } from '../contract/story';
 import type { Act } from '../kernel/act';
 import type { ProtocolTypes } from '../kernel/protocol';
-import { lifeOf } from '../kernel/story';
 import { hasCutLink } from '../kernel/world';
 import type { AnyWorld } from './any-trace';
 

@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../kernel/entry';
+import type { ProtocolEntry } from '../contract/entry';
 import { type Instant, type StepIndex, stepIndex } from '../kernel/ids';
 import { revisionOf } from '../kernel/revision';
 import { lowerBound, slice } from '../kernel/vector';

@@ -1,7 +1,7 @@
-import type { ProtocolEntry } from '../kernel/entry';
+import type { ProtocolEntry } from '../contract/entry';
+import type { Printed } from '../contract/shell';
 import type { ProcessId } from '../kernel/ids';
 import { rewind } from '../kernel/run';
-import type { Printed } from '../kernel/shell';
 import { slice } from '../kernel/vector';
 import { commandFor } from '../scenario/command-for';
 import type { AnyTrace } from './any-trace';

@@ -1,11 +1,11 @@
-import type { Sentence } from '../kernel/describe';
-import type { ProtocolEntry } from '../kernel/entry';
+import type { ProtocolEntry } from '../contract/entry';
+import { isAtRest } from '../contract/is-at-rest';
+import type { Printed, Shell, Shown, Typed } from '../contract/shell';
 import { instant, type ProcessId } from '../kernel/ids';
-import { isAtRest } from '../kernel/is-at-rest';
 import { runLimits } from '../kernel/limits';
 import type { ProtocolTypes } from '../kernel/protocol';
 import { extend } from '../kernel/run';
-import type { Printed, Shell, Shown, Typed } from '../kernel/shell';
+import type { Sentence } from '../kernel/sentence';
 import { last } from '../kernel/vector';
 import { nameIn } from '../kernel/world';
 import { readCommand } from '../scenario/script';

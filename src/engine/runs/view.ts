@@ -1,4 +1,4 @@
-import type { Subject } from '../kernel/describe';
+import type { Subject } from '../contract/describe';
 
 /** The view settings that a link or an earlier visit saves. */
 export interface View {

@@ -1,8 +1,8 @@
+import type { ProtocolEntry } from '../contract/entry';
+import type { Joining, JoinRefusal } from '../contract/joining';
 import { assert } from '../kernel/assert';
 import { carryOver } from '../kernel/carry-over';
-import type { ProtocolEntry } from '../kernel/entry';
 import type { ProcessId } from '../kernel/ids';
-import type { Joining, JoinRefusal } from '../kernel/joining';
 import { revisionOf } from '../kernel/revision';
 import { rewind } from '../kernel/run';
 import { readParts } from '../scenario/script';

@@ -1,7 +1,7 @@
+import type { ProtocolEntry } from '../contract/entry';
 import type { Act } from '../kernel/act';
 import type { InFlight } from '../kernel/agenda';
 import { unreachable } from '../kernel/assert';
-import type { ProtocolEntry } from '../kernel/entry';
 import type { ProcessId } from '../kernel/ids';
 import type { ProtocolTypes } from '../kernel/protocol';
 import type { Trace } from '../kernel/trace';

@@ -1,5 +1,5 @@
+import type { ProtocolEntry } from '../contract/entry';
 import { unreachable } from '../kernel/assert';
-import type { ProtocolEntry } from '../kernel/entry';
 import { requestId } from '../kernel/ids';
 import type { ProtocolTypes } from '../kernel/protocol';
 import type { Trace } from '../kernel/trace';

@@ -1,6 +1,6 @@
+import type { ProtocolEntry } from '../contract/entry';
 import type { Act } from '../kernel/act';
 import { unreachable } from '../kernel/assert';
-import type { ProtocolEntry } from '../kernel/entry';
 import type { MessageId, ProcessId } from '../kernel/ids';
 import { findInFlight } from '../kernel/intervene';
 import type { ProtocolTypes } from '../kernel/protocol';

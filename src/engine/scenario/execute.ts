@@ -1,13 +1,13 @@
+import { expectedSentence } from '../contract/dialect';
+import type { ProtocolEntry } from '../contract/entry';
 import type { Act, Refusal } from '../kernel/act';
 import { unordered } from '../kernel/agenda';
 import { failedCall, failureSentence } from '../kernel/code';
-import type { Sentence } from '../kernel/describe';
-import { expectedSentence } from '../kernel/dialect';
-import type { ProtocolEntry } from '../kernel/entry';
 import { type Instant, instant } from '../kernel/ids';
 import { runLimits } from '../kernel/limits';
 import type { ProtocolTypes } from '../kernel/protocol';
 import { extend, intervene } from '../kernel/run';
+import type { Sentence } from '../kernel/sentence';
 import type { Trace } from '../kernel/trace';
 import { last } from '../kernel/vector';
 import { type Action, actsOf } from './acts';

@@ -1,4 +1,4 @@
-import { expectedSentence } from '../kernel/dialect';
+import { expectedSentence } from '../contract/dialect';
 import { halfWidth, invisible } from '../text/typed-signs';
 import type { Cut, CutScenario } from './cut';
 import { indentOf, isBlank } from './proper-yaml';

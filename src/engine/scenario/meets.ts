@@ -1,6 +1,6 @@
+import type { ProtocolEntry } from '../contract/entry';
+import { isAtRest } from '../contract/is-at-rest';
 import { unreachable } from '../kernel/assert';
-import type { ProtocolEntry } from '../kernel/entry';
-import { isAtRest } from '../kernel/is-at-rest';
 import type { ProtocolTypes } from '../kernel/protocol';
 import { actorOf, milestoneOf } from '../kernel/run';
 import type { Step, Trace } from '../kernel/trace';

@@ -1,4 +1,4 @@
-import type { Sentence } from '../kernel/describe';
+import type { Sentence } from '../kernel/sentence';
 
 /** A place in a scenario. Lines and columns count from 1. */
 export interface Place {

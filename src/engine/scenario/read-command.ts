@@ -1,5 +1,5 @@
-import { commonKeys, type Dialect, expectedSentence } from '../kernel/dialect';
-import type { ProtocolEntry } from '../kernel/entry';
+import { commonKeys, type Dialect, expectedSentence } from '../contract/dialect';
+import type { ProtocolEntry } from '../contract/entry';
 import { runLimits } from '../kernel/limits';
 import { ownValue } from '../kernel/own-value';
 import type { ProtocolTypes } from '../kernel/protocol';

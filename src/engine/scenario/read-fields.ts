@@ -12,7 +12,7 @@ import {
   parseDocument,
   type YAMLMap,
 } from 'yaml';
-import { expectedSentence } from '../kernel/dialect';
+import { expectedSentence } from '../contract/dialect';
 import { oncePer } from '../kernel/once-per';
 import { scenarioLimits } from './limits';
 import type { Locate, Parts } from './parts';

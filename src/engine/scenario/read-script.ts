@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../kernel/entry';
+import type { ProtocolEntry } from '../contract/entry';
 import type { ProtocolTypes } from '../kernel/protocol';
 import type { Source } from './cut';
 import { cutScenario } from './front-matter';

@@ -1,4 +1,4 @@
-import type { Dialect } from '../kernel/dialect';
+import type { Dialect } from '../contract/dialect';
 import type { ProcessId } from '../kernel/ids';
 import type { ProtocolTypes } from '../kernel/protocol';
 import type { Setup } from '../kernel/world';

@@ -1,7 +1,7 @@
+import type { MessageFigure } from '../contract/describe';
+import type { ProtocolEntry } from '../contract/entry';
 import type { InFlight } from '../kernel/agenda';
 import { isByHand } from '../kernel/by-hand';
-import type { MessageFigure } from '../kernel/describe';
-import type { ProtocolEntry } from '../kernel/entry';
 import type { ProcessId } from '../kernel/ids';
 import { inFlight } from '../kernel/intervene';
 import type { ProtocolTypes } from '../kernel/protocol';

@@ -1,8 +1,9 @@
-import { commonKeys, expectedSentence, type Problem } from '../kernel/dialect';
-import type { ProtocolEntry } from '../kernel/entry';
+import { commonKeys, expectedSentence } from '../contract/dialect';
+import type { ProtocolEntry } from '../contract/entry';
+import { expectedSheetView, readSheetView } from '../contract/sheet-names';
 import type { ProtocolTypes } from '../kernel/protocol';
+import type { Problem } from '../kernel/read-result';
 import { atRevision, currentRevision, refuseEarlyCode } from '../kernel/revision';
-import { expectedSheetView, readSheetView } from '../kernel/sheet-names';
 import type { Trace } from '../kernel/trace';
 import type { Setup } from '../kernel/world';
 import { meantAscii } from '../text/typed-signs';

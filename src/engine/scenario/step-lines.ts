@@ -1,5 +1,5 @@
+import type { ProtocolEntry } from '../contract/entry';
 import { unreachable } from '../kernel/assert';
-import type { ProtocolEntry } from '../kernel/entry';
 import type { ProcessId } from '../kernel/ids';
 import type { Effect, Facts, ProcessEvent, ProtocolTypes } from '../kernel/protocol';
 import { actorOf, milestoneOf, rewind } from '../kernel/run';

@@ -1,5 +1,6 @@
-import type { Dialect, Read } from '../kernel/dialect';
+import type { Dialect } from '../contract/dialect';
 import type { ProtocolTypes } from '../kernel/protocol';
+import type { Read } from '../kernel/read-result';
 import type { Setup } from '../kernel/world';
 import { meantAscii } from '../text/typed-signs';
 import type { Parts } from './parts';

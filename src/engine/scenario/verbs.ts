@@ -1,5 +1,5 @@
-import type { VerbHelp } from '../kernel/dialect';
-import type { ProtocolEntry } from '../kernel/entry';
+import type { VerbHelp } from '../contract/dialect';
+import type { ProtocolEntry } from '../contract/entry';
 import type { ProtocolTypes } from '../kernel/protocol';
 import type { Setup } from '../kernel/world';
 

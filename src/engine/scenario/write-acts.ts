@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../kernel/entry';
+import type { ProtocolEntry } from '../contract/entry';
 import type { ProtocolTypes } from '../kernel/protocol';
 import { actorOf, eventName, rewind } from '../kernel/run';
 import type { Step, Trace } from '../kernel/trace';

@@ -1,5 +1,5 @@
-import type { Sentence } from '../kernel/describe';
-import type { ProtocolEntry } from '../kernel/entry';
+import type { ProtocolEntry } from '../contract/entry';
+import type { Sentence } from '../kernel/sentence';
 import { loadCrashTable } from '../runs/crash-points/list';
 
 /** What the fragment of a link says about crash points. Null stands for a missing word. */

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { Sentence } from '../kernel/describe';
+import type { Sentence } from '../kernel/sentence';
 import { limits } from './limits';
 
 export const embedVersion = 1;

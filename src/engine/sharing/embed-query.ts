@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import type { LanguageTag as Language } from '../i18n/languages';
-import type { Sentence } from '../kernel/describe';
+import type { Sentence } from '../kernel/sentence';
 import { limits } from './limits';
 
 /** `diagram` is the time line without the buttons of `tape`. */

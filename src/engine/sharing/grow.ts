@@ -1,5 +1,5 @@
+import type { ProtocolEntry } from '../contract/entry';
 import type { Act } from '../kernel/act';
-import type { ProtocolEntry } from '../kernel/entry';
 import { instant } from '../kernel/ids';
 import type { ProtocolTypes } from '../kernel/protocol';
 import { extend, intervene, rewind, runTo } from '../kernel/run';

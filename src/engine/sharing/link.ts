@@ -1,5 +1,5 @@
-import type { Sentence } from '../kernel/describe';
-import { sheetNames } from '../kernel/sheet-names';
+import { sheetNames } from '../contract/sheet-names';
+import type { Sentence } from '../kernel/sentence';
 import { type NamedView, withSheet } from '../story/named-view';
 import { isViewName, viewNames } from '../story/view-facts';
 import { crc32 } from '../trace-formats/crc32';

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import type { Sentence } from '../kernel/describe';
 import { currentRevision } from '../kernel/revision';
 import { runTo } from '../kernel/run';
+import type { Sentence } from '../kernel/sentence';
 import { crc32 } from '../trace-formats/crc32';
 import { lastUnnamedRevision } from '../trace-formats/version';
 import type { Known } from './archive';

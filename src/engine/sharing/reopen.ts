@@ -1,8 +1,8 @@
-import type { Sentence } from '../kernel/describe';
-import type { ProtocolEntry } from '../kernel/entry';
+import type { ProtocolEntry } from '../contract/entry';
 import { instant, type StepIndex, stepIndex } from '../kernel/ids';
 import { currentRevision } from '../kernel/revision';
 import { begin, stepAt } from '../kernel/run';
+import type { Sentence } from '../kernel/sentence';
 import { at } from '../kernel/vector';
 import type { AnyTrace } from '../runs/any-trace';
 import type { Branch, MadeRun, Note } from '../runs/made-run';

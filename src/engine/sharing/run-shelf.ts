@@ -1,4 +1,4 @@
-import type { Sentence } from '../kernel/describe';
+import type { Sentence } from '../kernel/sentence';
 import { type RunRecord, readRecord } from './run-record';
 import type { SavedRun, SingleRun } from './saved-run';
 import type { Shelf } from './shelf';

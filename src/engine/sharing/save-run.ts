@@ -1,5 +1,5 @@
+import type { ProtocolEntry } from '../contract/entry';
 import { assert } from '../kernel/assert';
-import type { ProtocolEntry } from '../kernel/entry';
 import type { Instant } from '../kernel/ids';
 import { revisionOf } from '../kernel/revision';
 import { at, lowerBound } from '../kernel/vector';

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
+import type { Dialect } from '../contract/dialect';
 import type { Act } from '../kernel/act';
-import type { Dialect } from '../kernel/dialect';
 import type { Instant, StepIndex } from '../kernel/ids';
 import type { ProtocolTypes } from '../kernel/protocol';
 import { tokenize } from '../scenario/tokens';

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import type { Sentence } from '../kernel/describe';
 import { instant } from '../kernel/ids';
 import { currentRevision } from '../kernel/revision';
+import type { Sentence } from '../kernel/sentence';
 import type { PairCrux } from '../runs/two-runs';
 import type { Parts } from '../scenario/parts';
 import { revisionOfVersion } from '../trace-formats/version';

@@ -1,4 +1,4 @@
-import type { Sentence } from '../kernel/describe';
+import type { Sentence } from '../kernel/sentence';
 
 /** The answer of the storage. Nothing here ever throws or rejects: a run continues even if the browser cannot save it. */
 export type Stored<T> =

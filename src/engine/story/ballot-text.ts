@@ -1,5 +1,5 @@
+import type { Token } from '../contract/story';
 import type { Translate } from '../i18n/translator';
-import type { Token } from '../kernel/story';
 
 export const isVote = (token: Pick<Token, 'form'> | undefined): boolean =>
   token?.form === 'vote' || token?.form === 'veto';

@@ -1,6 +1,6 @@
+import type { Story } from '../contract/story';
 import { type WaitingMessage, waitingMessages } from '../kernel/by-hand';
 import type { ProtocolTypes } from '../kernel/protocol';
-import type { Story } from '../kernel/story';
 import type { World } from '../kernel/world';
 
 /** What still waits of the broadcast that a message belongs to: one message for each receiver. Not every protocol sends them in one step. */

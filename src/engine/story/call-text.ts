@@ -1,6 +1,6 @@
 import { type Call, callsIn } from '../kernel/code';
-import type { Sentence } from '../kernel/describe';
 import type { ProtocolTypes } from '../kernel/protocol';
+import type { Sentence } from '../kernel/sentence';
 import type { Trace } from '../kernel/trace';
 import { slice } from '../kernel/vector';
 

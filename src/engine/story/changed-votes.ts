@@ -1,5 +1,5 @@
+import { isToken, type Place } from '../contract/story';
 import type { Instant, ProcessId } from '../kernel/ids';
-import { isToken, type Place } from '../kernel/story';
 import { slice } from '../kernel/vector';
 import { type Interval, idleAbove } from './pacing';
 import type { Lane } from './telling';

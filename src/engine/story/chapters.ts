@@ -1,4 +1,4 @@
-import type { Sentence } from '../kernel/describe';
+import type { Sentence } from '../kernel/sentence';
 import { slice, type Vector } from '../kernel/vector';
 import type { Scene } from './telling';
 

@@ -1,9 +1,9 @@
+import type { Claim, Past, Story } from '../contract/story';
 import { isByHand } from '../kernel/by-hand';
-import type { Sentence } from '../kernel/describe';
 import type { ProcessId } from '../kernel/ids';
 import { inFlight } from '../kernel/intervene';
 import type { ProtocolTypes } from '../kernel/protocol';
-import type { Claim, Past, Story } from '../kernel/story';
+import type { Sentence } from '../kernel/sentence';
 import { last } from '../kernel/vector';
 import { nameIn } from '../kernel/world';
 

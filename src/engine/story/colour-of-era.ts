@@ -1,4 +1,4 @@
-import { type Era, usualColour } from '../kernel/story';
+import { type Era, usualColour } from '../contract/story';
 
 /** The number of its colour, if it has one of those. Epoch 0 has none, because nobody leads it. */
 export function colourOfEra(era: Era): number | 'vacant' | 'none' {

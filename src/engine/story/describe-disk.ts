@@ -1,6 +1,6 @@
+import { isToken, type Place, type Token } from '../contract/story';
 import type { Translate } from '../i18n/translator';
-import type { Sentence } from '../kernel/describe';
-import { isToken, type Place, type Token } from '../kernel/story';
+import type { Sentence } from '../kernel/sentence';
 
 /** What is on disk and in the log, such as "epoch 1" and "1.1", or "1.1 /a" in full. */
 export function describeDisk(

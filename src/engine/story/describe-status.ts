@@ -1,5 +1,5 @@
+import { type Face, isDown, isToken, type Place } from '../contract/story';
 import type { Translate } from '../i18n/translator';
-import { type Face, isDown, isToken, type Place } from '../kernel/story';
 import { describePart } from './describe-disk';
 import { plainFace } from './faces-in';
 

@@ -1,6 +1,6 @@
-import type { Sentence } from '../kernel/describe';
+import { type Face, isDown, isToken, type Place, type Story } from '../contract/story';
 import type { ProtocolTypes } from '../kernel/protocol';
-import { type Face, isDown, isToken, type Place, type Story } from '../kernel/story';
+import type { Sentence } from '../kernel/sentence';
 import type { Trace } from '../kernel/trace';
 import { lowerBound, take } from '../kernel/vector';
 import { isRunning, type World } from '../kernel/world';

@@ -1,8 +1,8 @@
-import type { Sentence } from '../kernel/describe';
-import type { ProtocolEntry } from '../kernel/entry';
+import type { ProtocolEntry } from '../contract/entry';
+import type { Receipt } from '../contract/receipt';
+import type { Claim, Past } from '../contract/story';
 import type { Facts, ProtocolTypes } from '../kernel/protocol';
-import type { Receipt } from '../kernel/receipt';
-import type { Claim, Past } from '../kernel/story';
+import type { Sentence } from '../kernel/sentence';
 import { nameIn, processOf } from '../kernel/world';
 import { interruptedRequests, isOpen } from './interrupted';
 import { fateText } from './receipts';

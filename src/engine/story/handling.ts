@@ -1,4 +1,4 @@
-import type { Handling } from '../kernel/algorithm';
+import type { Handling } from '../contract/algorithm';
 import { movesIn } from '../kernel/chart-moves';
 import { requestId } from '../kernel/ids';
 import type { ProcessEvent, ProtocolTypes } from '../kernel/protocol';

@@ -1,8 +1,8 @@
-import type { ProtocolEntry } from '../kernel/entry';
+import type { ProtocolEntry } from '../contract/entry';
+import type { Receipt } from '../contract/receipt';
+import type { Past } from '../contract/story';
 import type { ProtocolTypes } from '../kernel/protocol';
-import type { Receipt } from '../kernel/receipt';
 import { rewind, worldAt } from '../kernel/run';
-import type { Past } from '../kernel/story';
 import { at, toArray } from '../kernel/vector';
 import { receiptOf } from './receipts';
 

@@ -1,7 +1,7 @@
+import type { KeySentence, KeySentences } from '../contract/key-sentences';
+import type { Claim, Story, StorySentence } from '../contract/story';
 import { isShipped } from '../kernel/code';
-import type { KeySentence, KeySentences } from '../kernel/key-sentences';
 import type { ProtocolTypes } from '../kernel/protocol';
-import type { Claim, Story, StorySentence } from '../kernel/story';
 import type { Setup } from '../kernel/world';
 import type { Scene } from './telling';
 

@@ -1,4 +1,4 @@
-import type { Algorithm, Handler, Handling, Line, Outcome } from '../kernel/algorithm';
+import type { Algorithm, Handler, Handling, Line, Outcome } from '../contract/algorithm';
 import type { ProtocolTypes } from '../kernel/protocol';
 import { eventName } from '../kernel/run';
 import { toArray } from '../kernel/vector';

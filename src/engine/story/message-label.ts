@@ -1,6 +1,7 @@
-import type { MessageLabel } from '../kernel/annotator';
-import type { Portrait, Sentence } from '../kernel/describe';
+import type { MessageLabel } from '../contract/annotator';
+import type { Portrait } from '../contract/describe';
 import type { ProtocolTypes } from '../kernel/protocol';
+import type { Sentence } from '../kernel/sentence';
 import type { Setup } from '../kernel/world';
 
 /** The wording of a message. A protocol that declares none gets the name and the label of its figure. */

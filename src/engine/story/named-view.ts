@@ -1,4 +1,4 @@
-import { readSheetView, type SheetName, type SheetView, sheetNames } from '../kernel/sheet-names';
+import { readSheetView, type SheetName, type SheetView, sheetNames } from '../contract/sheet-names';
 import { type ViewName, viewNames } from './view-facts';
 
 /** A view, perhaps with its sheet: `logs` or `inside votes`. */

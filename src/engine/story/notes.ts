@@ -1,6 +1,6 @@
-import type { Subject } from '../kernel/describe';
+import type { Subject } from '../contract/describe';
+import type { Claim } from '../contract/story';
 import type { Instant, StepIndex } from '../kernel/ids';
-import type { Claim } from '../kernel/story';
 import { at, slice, vectorOf } from '../kernel/vector';
 import type { Scene, Telling } from './telling';
 

@@ -1,8 +1,8 @@
-import type { Sentence } from '../kernel/describe';
-import type { ProtocolEntry } from '../kernel/entry';
+import type { ProtocolEntry } from '../contract/entry';
+import type { Past } from '../contract/story';
 import type { Instant } from '../kernel/ids';
 import type { ProtocolTypes } from '../kernel/protocol';
-import type { Past } from '../kernel/story';
+import type { Sentence } from '../kernel/sentence';
 import { at, lowerBound } from '../kernel/vector';
 import { durationText } from '../text/duration-text';
 import type { Telling } from './telling';

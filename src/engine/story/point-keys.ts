@@ -1,6 +1,6 @@
-import type { Sentence } from '../kernel/describe';
-import type { ElectionPart } from '../kernel/key-sentences';
-import type { Claim } from '../kernel/story';
+import type { ElectionPart } from '../contract/key-sentences';
+import type { Claim } from '../contract/story';
+import type { Sentence } from '../kernel/sentence';
 import type { KeyScene } from './key-scenes';
 
 /** Tells the fault of a crash point in one line, which says how far the request has got. */

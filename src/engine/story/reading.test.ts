@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import type { Claim } from '../contract/story';
 import { instant, stepIndex } from '../kernel/ids';
-import type { Claim } from '../kernel/story';
 import { emptyVector, toArray, vectorOf } from '../kernel/vector';
 import { instantAt, lengthOf, readingOf, secondAt } from './reading';
 import type { Telling } from './telling';

@@ -1,10 +1,10 @@
+import type { ProtocolEntry } from '../contract/entry';
+import type { Fate, Heard, Receipt, Truth } from '../contract/receipt';
+import type { Past } from '../contract/story';
 import { assert } from '../kernel/assert';
-import type { Sentence } from '../kernel/describe';
-import type { ProtocolEntry } from '../kernel/entry';
 import type { ProcessId, RequestId } from '../kernel/ids';
 import type { ProtocolTypes } from '../kernel/protocol';
-import type { Fate, Heard, Receipt, Truth } from '../kernel/receipt';
-import type { Past } from '../kernel/story';
+import type { Sentence } from '../kernel/sentence';
 import { at, toArray } from '../kernel/vector';
 import { requestLabel } from './request-label';
 

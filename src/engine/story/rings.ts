@@ -1,8 +1,8 @@
+import type { Ring } from '../contract/ring';
+import type { Story } from '../contract/story';
 import { type Instant, milliseconds } from '../kernel/ids';
 import { runningTimer } from '../kernel/intervene';
 import type { ProtocolTypes } from '../kernel/protocol';
-import type { Ring } from '../kernel/ring';
-import type { Story } from '../kernel/story';
 import { processOf, type World } from '../kernel/world';
 
 export interface ScaledRing extends Ring {

@@ -1,5 +1,6 @@
-import type { Question, Sentence } from '../kernel/describe';
+import type { Question } from '../contract/describe';
 import type { Instant } from '../kernel/ids';
+import type { Sentence } from '../kernel/sentence';
 import { slice } from '../kernel/vector';
 import type { Telling } from './telling';
 

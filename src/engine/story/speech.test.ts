@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { claim } from '../../protocols/shared/story';
+import type { Claim } from '../contract/story';
 import type { StepIndex } from '../kernel/ids';
-import type { Claim } from '../kernel/story';
 import { silence, speak } from './speech';
 
 /** What the page says when these claims are true, step by step. */

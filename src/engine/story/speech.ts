@@ -1,6 +1,6 @@
+import type { Claim } from '../contract/story';
 import type { StepIndex } from '../kernel/ids';
 import { oncePer } from '../kernel/once-per';
-import type { Claim } from '../kernel/story';
 
 /** What the page has said up to a step. */
 export interface Speech {

@@ -1,4 +1,3 @@
-import { movesIn } from '../kernel/chart-moves';
 import {
   type Arrow,
   type Diagram,
@@ -8,7 +7,8 @@ import {
   keyOf,
   type StateChange,
   startIn,
-} from '../kernel/diagram';
+} from '../contract/diagram';
+import { movesIn } from '../kernel/chart-moves';
 import type { ProcessId } from '../kernel/ids';
 import type { ProtocolTypes } from '../kernel/protocol';
 import { actorOf } from '../kernel/run';

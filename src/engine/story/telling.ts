@@ -1,7 +1,3 @@
-import type { Sentence } from '../kernel/describe';
-import type { Instant, MessageId, ProcessId, StepIndex } from '../kernel/ids';
-import type { Facts, ProtocolTypes } from '../kernel/protocol';
-import { actorOf, repeatStep, rewind, worldAt } from '../kernel/run';
 import {
   type Claim,
   isEventful,
@@ -11,7 +7,11 @@ import {
   type Story,
   type Tally,
   type Token,
-} from '../kernel/story';
+} from '../contract/story';
+import type { Instant, MessageId, ProcessId, StepIndex } from '../kernel/ids';
+import type { Facts, ProtocolTypes } from '../kernel/protocol';
+import { actorOf, repeatStep, rewind, worldAt } from '../kernel/run';
+import type { Sentence } from '../kernel/sentence';
 import type { Step, Trace } from '../kernel/trace';
 import { at, emptyVector, last, lowerBound, push, slice, take, type Vector } from '../kernel/vector';
 import { isRunning, processOf, type World } from '../kernel/world';

@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../kernel/entry';
+import type { ProtocolEntry } from '../contract/entry';
 
 /** What other code must know of a view. Its components are in `src/ui/band/views.ts`. */
 export interface ViewFacts {

@@ -1,6 +1,6 @@
-import type { Sentence } from '../kernel/describe';
+import type { Claim, Waiting } from '../contract/story';
 import type { StepIndex } from '../kernel/ids';
-import type { Claim, Waiting } from '../kernel/story';
+import type { Sentence } from '../kernel/sentence';
 
 /** `due`: somebody is stuck, and the page says so once the run rests. */
 export type WaitStatus = 'none' | 'due' | 'told';

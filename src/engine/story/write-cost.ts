@@ -1,3 +1,4 @@
+import type { WriteMeasure } from '../contract/write-measure';
 import type { MessageId, ProcessId, StepIndex } from '../kernel/ids';
 import { inFlight } from '../kernel/intervene';
 import type { ProtocolTypes } from '../kernel/protocol';
@@ -5,7 +6,6 @@ import { actorOf, worldAt } from '../kernel/run';
 import type { Trace } from '../kernel/trace';
 import { at, slice } from '../kernel/vector';
 import type { ClientRequest } from '../kernel/world';
-import type { WriteMeasure } from '../kernel/write-measure';
 
 /** What one write costs. */
 export interface WriteCost {

@@ -1,5 +1,5 @@
+import type { ProcessFigure } from '../contract/describe';
 import { unreachable } from '../kernel/assert';
-import type { ProcessFigure } from '../kernel/describe';
 import type { ProcessId } from '../kernel/ids';
 import type { ProcessEvent, ProtocolTypes } from '../kernel/protocol';
 import { actorOf, milestoneOf } from '../kernel/run';

@@ -1,7 +1,7 @@
-import type { Portrait } from '../kernel/describe';
-import type { Dialect } from '../kernel/dialect';
+import type { Portrait } from '../contract/describe';
+import type { Dialect } from '../contract/dialect';
+import type { Story } from '../contract/story';
 import type { ProtocolTypes } from '../kernel/protocol';
-import type { Story } from '../kernel/story';
 
 /** The parts of a protocol that writers need. */
 export interface Describer<P extends ProtocolTypes> {

@@ -1,8 +1,8 @@
 import { carryOver } from '../kernel/carry-over';
-import type { Sentence } from '../kernel/describe';
 import type { ProtocolTypes } from '../kernel/protocol';
 import { kernelBehaviours, onTodaysEngine } from '../kernel/revision';
 import { rewind } from '../kernel/run';
+import type { Sentence } from '../kernel/sentence';
 import type { Trace } from '../kernel/trace';
 import { compactStep, withoutRules } from './compact-step';
 import { isSame } from './difference';

@@ -1,7 +1,8 @@
+import { expectedSentence } from '../contract/dialect';
 import type { Intervention } from '../kernel/act';
-import { expectedSentence, type ReadWords } from '../kernel/dialect';
 import type { ProcessId, StepIndex } from '../kernel/ids';
 import type { ProtocolTypes } from '../kernel/protocol';
+import type { ReadWords } from '../kernel/read-result';
 import type { Setup } from '../kernel/world';
 import { isSame } from './difference';
 import type { Describer } from './entry';

@@ -1,5 +1,5 @@
-import { expectedSentence } from '../kernel/dialect';
-import type { ProtocolEntry } from '../kernel/entry';
+import { expectedSentence } from '../contract/dialect';
+import type { ProtocolEntry } from '../contract/entry';
 import type { ProtocolTypes } from '../kernel/protocol';
 import { atRevision, currentRevision, refuseEarlyCode } from '../kernel/revision';
 import type { Trace } from '../kernel/trace';

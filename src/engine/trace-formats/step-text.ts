@@ -1,8 +1,8 @@
 import { unreachable } from '../kernel/assert';
-import type { Sentence } from '../kernel/describe';
 import type { ProcessId } from '../kernel/ids';
 import type { Facts, ProcessEvent, ProtocolTypes } from '../kernel/protocol';
 import { milestoneOf } from '../kernel/run';
+import type { Sentence } from '../kernel/sentence';
 import type { Occurrence, Step, Trace } from '../kernel/trace';
 import { nameIn } from '../kernel/world';
 import type { Describer } from './entry';

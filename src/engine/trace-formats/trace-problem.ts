@@ -1,5 +1,5 @@
-import type { Sentence } from '../kernel/describe';
 import type { Facts } from '../kernel/protocol';
+import type { Sentence } from '../kernel/sentence';
 
 /** Why a file was rejected. */
 export interface TraceProblem {

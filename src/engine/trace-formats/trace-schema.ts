@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { expectedSentence } from '../kernel/dialect';
+import { expectedSentence } from '../contract/dialect';
 import { instant, stepIndex } from '../kernel/ids';
 import { actSchema, list, object, text, whole } from './act-schema';
 import { traceLimits } from './limits';

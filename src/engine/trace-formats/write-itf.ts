@@ -1,4 +1,4 @@
-import type { ProcessFigure } from '../kernel/describe';
+import type { ProcessFigure } from '../contract/describe';
 import type { ProtocolTypes } from '../kernel/protocol';
 import { actorOf, worldAt } from '../kernel/run';
 import type { Trace } from '../kernel/trace';

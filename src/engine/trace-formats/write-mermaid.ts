@@ -1,5 +1,5 @@
+import type { ProtocolEntry } from '../contract/entry';
 import type { Translate } from '../i18n/translator';
-import type { ProtocolEntry } from '../kernel/entry';
 import type { ProcessId } from '../kernel/ids';
 import type { ProtocolTypes } from '../kernel/protocol';
 import { actorOf, milestoneOf } from '../kernel/run';

@@ -1,6 +1,6 @@
+import type { Annotator } from '../contract/annotator';
+import type { ProtocolEntry } from '../contract/entry';
 import type { Translate } from '../i18n/translator';
-import type { Annotator } from '../kernel/annotator';
-import type { ProtocolEntry } from '../kernel/entry';
 import type { ProtocolTypes } from '../kernel/protocol';
 import type { LaneChoice } from '../messages/choose-lanes';
 import type { AnyTrace } from '../runs/any-trace';

@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../kernel/entry';
+import type { ProtocolEntry } from '../contract/entry';
 import type { AnyTrace } from '../runs/any-trace';
 import { htmlFile } from './report/html';
 import { markdownOf } from './report/markdown';

@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../kernel/entry';
+import type { ProtocolEntry } from '../contract/entry';
 import type { AnyTrace } from '../runs/any-trace';
 import { writeCsv } from './write-csv';
 import { writeEvents } from './write-events';

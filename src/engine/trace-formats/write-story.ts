@@ -1,7 +1,7 @@
-import type { Sentence } from '../kernel/describe';
 import type { Instant } from '../kernel/ids';
 import type { ProtocolTypes } from '../kernel/protocol';
 import { rewind } from '../kernel/run';
+import type { Sentence } from '../kernel/sentence';
 import type { Trace } from '../kernel/trace';
 import { last, slice, vectorOf } from '../kernel/vector';
 import { chaptersOf } from '../story/chapters';

@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../kernel/entry';
+import type { ProtocolEntry } from '../contract/entry';
 import { chooseLanes } from '../messages/choose-lanes';
 import { stagePaints } from '../messages/diagram/stage-paints';
 import { exchangeOf } from '../messages/exchange';

@@ -2,10 +2,10 @@ import { check } from '../../engine/checker/check';
 import { whenDecided } from '../../engine/checker/decided';
 import { reach } from '../../engine/checker/reach';
 import type { Searching } from '../../engine/checker/search';
+import type { Model } from '../../engine/contract/model';
 import type { Job, Report } from '../../engine/findings/job';
 import { assert } from '../../engine/kernel/assert';
 import { provideSandbox } from '../../engine/kernel/decision';
-import type { Model } from '../../engine/kernel/model';
 
 /** A job, the folder of its protocol, and the memory that it may use. */
 export interface Order {

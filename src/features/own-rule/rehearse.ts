@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../../engine/kernel/entry';
+import type { ProtocolEntry } from '../../engine/contract/entry';
 import type { Carrier } from '../../engine/lessons/carrier';
 import type { AnyTrace } from '../../engine/runs/any-trace';
 import { foresee } from '../../engine/runs/foresee';

@@ -1,10 +1,10 @@
+import type { ProtocolEntry } from '../../engine/contract/entry';
+import type { Exam } from '../../engine/contract/exam';
 import { examine } from '../../engine/exam/examine';
 import { loadSandbox } from '../../engine/exam/sandbox';
 import { assert } from '../../engine/kernel/assert';
 import type { RunCode } from '../../engine/kernel/code';
 import { provideSandbox } from '../../engine/kernel/decision';
-import type { ProtocolEntry } from '../../engine/kernel/entry';
-import type { Exam } from '../../engine/kernel/exam';
 import { keyOfCode } from '../../engine/runs/consent';
 import type { Order, Result, WorkerMessage } from './order';
 

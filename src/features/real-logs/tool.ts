@@ -1,4 +1,4 @@
-import type { Tool } from '../../engine/kernel/search-hints';
+import type { Tool } from '../../engine/contract/search-hints';
 
 export const realLogsDialog = 'overview-logs';
 

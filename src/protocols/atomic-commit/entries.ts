@@ -1,5 +1,5 @@
-import type { Annotator } from '../../engine/kernel/annotator';
-import { entryOf, type ProtocolEntry } from '../../engine/kernel/entry';
+import type { Annotator } from '../../engine/contract/annotator';
+import { entryOf, type ProtocolEntry } from '../../engine/contract/entry';
 import { withFaults } from '../shared/faults/with-faults';
 import { withOwnRules } from '../shared/own-rule';
 import { withCode } from '../shared/with-code';

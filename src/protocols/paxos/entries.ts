@@ -1,4 +1,4 @@
-import { entryOf, type ProtocolEntry } from '../../engine/kernel/entry';
+import { entryOf, type ProtocolEntry } from '../../engine/contract/entry';
 import { withFaults } from '../shared/faults/with-faults';
 import { withOwnRules } from '../shared/own-rule';
 import { withCode } from '../shared/with-code';

@@ -1,4 +1,4 @@
-import { entryOf } from '../../engine/kernel/entry';
+import { entryOf } from '../../engine/contract/entry';
 import { withFaults } from '../shared/faults/with-faults';
 import { crashTableOf } from './explain/crash-points';
 import { dialectOf } from './explain/dialect';

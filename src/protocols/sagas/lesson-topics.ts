@@ -1,4 +1,4 @@
-import type { LessonTopics } from '../../engine/kernel/lesson-topics';
+import type { LessonTopics } from '../../engine/contract/lesson-topics';
 
 export const lessonTopics: Readonly<Record<string, LessonTopics>> = {
   saga: { 'tcc-and-sagas': ['applied', 'compensated'] },

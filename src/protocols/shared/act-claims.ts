@@ -1,10 +1,10 @@
+import { isHoldBack } from '../../engine/contract/crash-point';
+import type { Claim, Past } from '../../engine/contract/story';
 import type { Act } from '../../engine/kernel/act';
-import { isHoldBack } from '../../engine/kernel/crash-point';
-import type { Sentence } from '../../engine/kernel/describe';
 import type { MessageId, ProcessId } from '../../engine/kernel/ids';
 import type { Facts, ProtocolTypes } from '../../engine/kernel/protocol';
 import { worldAt } from '../../engine/kernel/run';
-import type { Claim, Past } from '../../engine/kernel/story';
+import type { Sentence } from '../../engine/kernel/sentence';
 import { last, toArray } from '../../engine/kernel/vector';
 import {
   hasCutLink,

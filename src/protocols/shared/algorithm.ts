@@ -1,8 +1,8 @@
-import type { Handling, Line, Outcome, Value } from '../../engine/kernel/algorithm';
+import type { Handling, Line, Outcome, Value } from '../../engine/contract/algorithm';
 import { assert } from '../../engine/kernel/assert';
-import type { Sentence } from '../../engine/kernel/describe';
 import type { ProcessId } from '../../engine/kernel/ids';
 import type { Effect, Facts, ProtocolTypes, RuleId } from '../../engine/kernel/protocol';
+import type { Sentence } from '../../engine/kernel/sentence';
 import { nameIn, type Setup } from '../../engine/kernel/world';
 
 // What the lines of an algorithm read from a step, and how they answer.

@@ -1,8 +1,9 @@
-import type { Annotator, LaneMark, StepContext } from '../../engine/kernel/annotator';
-import type { Portrait, Sentence } from '../../engine/kernel/describe';
+import type { Annotator, LaneMark, StepContext } from '../../engine/contract/annotator';
+import type { Portrait } from '../../engine/contract/describe';
 import type { ProcessId } from '../../engine/kernel/ids';
 import type { Facts, ProtocolTypes, RuleId } from '../../engine/kernel/protocol';
 import { actorOf } from '../../engine/kernel/run';
+import type { Sentence } from '../../engine/kernel/sentence';
 import { timerOf } from '../../engine/kernel/step-event';
 import type { Step } from '../../engine/kernel/trace';
 import { at } from '../../engine/kernel/vector';

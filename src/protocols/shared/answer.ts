@@ -1,7 +1,7 @@
-import type { Finding } from '../../engine/kernel/describe';
+import type { Finding } from '../../engine/contract/describe';
+import type { Tally } from '../../engine/contract/story';
+import { together } from '../../engine/contract/together';
 import type { ProtocolTypes, RuleId } from '../../engine/kernel/protocol';
-import type { Tally } from '../../engine/kernel/story';
-import { together } from '../../engine/kernel/together';
 import { nameIn, type World } from '../../engine/kernel/world';
 
 /** The claim, the reason, and a few more. */

@@ -1,5 +1,5 @@
+import type { StartBoard } from '../../engine/contract/start-board';
 import type { ProtocolTypes } from '../../engine/kernel/protocol';
-import type { StartBoard } from '../../engine/kernel/start-board';
 import type { Setup } from '../../engine/kernel/world';
 
 /** The board for code that knows no protocol. */

@@ -1,7 +1,7 @@
-import type { UsualRequest } from '../../engine/kernel/buttons';
-import type { Sentence } from '../../engine/kernel/describe';
+import type { UsualRequest } from '../../engine/contract/buttons';
 import type { ProcessId } from '../../engine/kernel/ids';
 import type { Facts, ProtocolTypes } from '../../engine/kernel/protocol';
+import type { Sentence } from '../../engine/kernel/sentence';
 import { isRunning, nameIn, processOf, type World } from '../../engine/kernel/world';
 import { majority } from './quorum';
 

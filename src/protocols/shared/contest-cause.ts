@@ -1,7 +1,7 @@
-import type { Cause } from '../../engine/kernel/cause';
-import type { Contest } from '../../engine/kernel/contest';
-import type { Sentence } from '../../engine/kernel/describe';
+import type { Cause } from '../../engine/contract/cause';
+import type { Contest } from '../../engine/contract/contest';
 import type { ProcessId } from '../../engine/kernel/ids';
+import type { Sentence } from '../../engine/kernel/sentence';
 
 /** The deciding row of a contest, with the owner of each value. `notes` says for each row why it gets to decide. */
 export function contestCause(process: ProcessId, contest: Contest, notes: readonly Sentence[]): Cause | undefined {

@@ -1,4 +1,3 @@
-import { assert } from '../../engine/kernel/assert';
 import {
   type Arrow,
   type Diagram,
@@ -8,7 +7,8 @@ import {
   keyOf,
   type Span,
   type Tone,
-} from '../../engine/kernel/diagram';
+} from '../../engine/contract/diagram';
+import { assert } from '../../engine/kernel/assert';
 import type { ProcessId } from '../../engine/kernel/ids';
 import {
   type AnyStateMachine,

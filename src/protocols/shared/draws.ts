@@ -1,5 +1,5 @@
+import type { Draw } from '../../engine/contract/exam';
 import { assert } from '../../engine/kernel/assert';
-import type { Draw } from '../../engine/kernel/exam';
 
 export function oneOf<T>(draw: Draw, choices: readonly T[]): T {
   const chosen = choices[draw(0, choices.length - 1)];

@@ -1,5 +1,5 @@
+import type { Model, Plan } from '../../engine/contract/model';
 import { assert } from '../../engine/kernel/assert';
-import type { Model, Plan } from '../../engine/kernel/model';
 import type { ProtocolTypes, RuleId } from '../../engine/kernel/protocol';
 
 /** The search that shows what a safety rule is for, by the id of that rule. It looks for any broken invariant. */

@@ -1,4 +1,4 @@
-import type { Portrait } from '../../engine/kernel/describe';
+import type { Portrait } from '../../engine/contract/describe';
 import type { ProtocolTypes } from '../../engine/kernel/protocol';
 import type { Trace } from '../../engine/kernel/trace';
 import { slice } from '../../engine/kernel/vector';

@@ -1,7 +1,8 @@
-import { commonKeys, type Problem } from '../../engine/kernel/dialect';
+import { commonKeys } from '../../engine/contract/dialect';
 import { duration } from '../../engine/kernel/ids';
 import { ownValue } from '../../engine/kernel/own-value';
 import type { ProtocolTypes, Rule, RuleId } from '../../engine/kernel/protocol';
+import type { Problem } from '../../engine/kernel/read-result';
 import type { Range, Setup, Timing } from '../../engine/kernel/world';
 import { switchesIn } from './rules';
 

@@ -1,5 +1,5 @@
+import type { Choice, FieldGroup, FormField, NumberLimits } from '../../engine/contract/setup-form';
 import type { Rule } from '../../engine/kernel/protocol';
-import type { Choice, FieldGroup, FormField, NumberLimits } from '../../engine/kernel/setup-form';
 import type { Range, Timing } from '../../engine/kernel/world';
 import { writeSpan } from './fields';
 

@@ -1,5 +1,5 @@
+import type { Goal } from '../../engine/contract/model';
 import { processId } from '../../engine/kernel/ids';
-import type { Goal } from '../../engine/kernel/model';
 import type { ProtocolTypes } from '../../engine/kernel/protocol';
 import { toArray } from '../../engine/kernel/vector';
 import { type ClientRequest, isRunning, nameIn, type World } from '../../engine/kernel/world';

@@ -1,9 +1,9 @@
+import type { Past } from '../../engine/contract/story';
 import { isByHand } from '../../engine/kernel/by-hand';
 import type { ProcessId } from '../../engine/kernel/ids';
 import { runningTimer } from '../../engine/kernel/intervene';
 import type { ProtocolTypes } from '../../engine/kernel/protocol';
 import { worldAt } from '../../engine/kernel/run';
-import type { Past } from '../../engine/kernel/story';
 import { toArray } from '../../engine/kernel/vector';
 import { isRunning, processOf, type World } from '../../engine/kernel/world';
 

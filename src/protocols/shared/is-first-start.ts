@@ -1,5 +1,5 @@
+import type { Past } from '../../engine/contract/story';
 import type { ProtocolTypes } from '../../engine/kernel/protocol';
-import type { Past } from '../../engine/kernel/story';
 import { at } from '../../engine/kernel/vector';
 
 /** Whether this step and all earlier ones only start processes. Like the boots of `start: all`, they are no news. */

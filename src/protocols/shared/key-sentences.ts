@@ -1,5 +1,5 @@
-import type { KeySentences } from '../../engine/kernel/key-sentences';
-import type { StorySentence } from '../../engine/kernel/story';
+import type { KeySentences } from '../../engine/contract/key-sentences';
+import type { StorySentence } from '../../engine/contract/story';
 
 /** Marks a sentence that tells a surprise, so that playing does not leave it out. */
 export const unusual = (sentence: StorySentence, surprise?: string): StorySentence => ({

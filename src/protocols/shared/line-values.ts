@@ -1,4 +1,4 @@
-import type { Handling, Outcome, Value } from '../../engine/kernel/algorithm';
+import type { Handling, Outcome, Value } from '../../engine/contract/algorithm';
 import type { ActionRun } from '../../engine/kernel/chart-moves';
 import type { Effect, Facts, ProtocolTypes, RuleId } from '../../engine/kernel/protocol';
 import { factsOf, none } from './algorithm';

@@ -1,9 +1,9 @@
+import type { Past } from '../../engine/contract/story';
 import type { Act, Intervention } from '../../engine/kernel/act';
 import type { ProcessId } from '../../engine/kernel/ids';
 import { inFlight } from '../../engine/kernel/intervene';
 import type { Facts, ProtocolTypes } from '../../engine/kernel/protocol';
 import { worldAt } from '../../engine/kernel/run';
-import type { Past } from '../../engine/kernel/story';
 import { at, last } from '../../engine/kernel/vector';
 import { nameIn, positionOf } from '../../engine/kernel/world';
 

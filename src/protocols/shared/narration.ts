@@ -1,7 +1,8 @@
+import type { Portrait } from '../../engine/contract/describe';
 import type { Act } from '../../engine/kernel/act';
-import type { Portrait, Sentence } from '../../engine/kernel/describe';
 import type { Facts, ProcessEvent, ProtocolTypes } from '../../engine/kernel/protocol';
 import { actorOf, milestoneOf } from '../../engine/kernel/run';
+import type { Sentence } from '../../engine/kernel/sentence';
 import { messageOf } from '../../engine/kernel/step-event';
 import type { Step, Trace } from '../../engine/kernel/trace';
 import { nameIn } from '../../engine/kernel/world';

@@ -1,10 +1,11 @@
+import type { Portrait } from '../../engine/contract/describe';
+import type { ProtocolEntry } from '../../engine/contract/entry';
+import { type Claim, isToken, type Past, type Place, type Story } from '../../engine/contract/story';
 import { type Call, callsIn, failureSentence } from '../../engine/kernel/code';
-import type { Portrait, Sentence } from '../../engine/kernel/describe';
-import type { ProtocolEntry } from '../../engine/kernel/entry';
 import { oncePer } from '../../engine/kernel/once-per';
 import type { Facts, ProtocolTypes } from '../../engine/kernel/protocol';
 import { actorOf } from '../../engine/kernel/run';
-import { type Claim, isToken, type Past, type Place, type Story } from '../../engine/kernel/story';
+import type { Sentence } from '../../engine/kernel/sentence';
 import type { Step } from '../../engine/kernel/trace';
 import { at, last } from '../../engine/kernel/vector';
 import { nameIn } from '../../engine/kernel/world';

@@ -1,9 +1,9 @@
+import type { Explainer, Portrait } from '../../engine/contract/describe';
+import type { Dialect, Expectation, VerbHelp } from '../../engine/contract/dialect';
+import type { SetupForm } from '../../engine/contract/setup-form';
 import { entries } from '../../engine/kernel/agenda';
-import type { Explainer, Portrait } from '../../engine/kernel/describe';
-import type { Dialect, Expectation, VerbHelp } from '../../engine/kernel/dialect';
 import { milliseconds } from '../../engine/kernel/ids';
 import type { ProtocolTypes } from '../../engine/kernel/protocol';
-import type { SetupForm } from '../../engine/kernel/setup-form';
 import { toArray } from '../../engine/kernel/vector';
 import { isRunning, type Process, type Setup } from '../../engine/kernel/world';
 import { diagramOf } from './diagram';

@@ -1,5 +1,5 @@
-import type { Explainer, MessageFigure, Portrait, ProcessFigure } from '../../engine/kernel/describe';
-import { noOwnTexts } from '../../engine/kernel/describe';
+import type { Explainer, MessageFigure, Portrait, ProcessFigure } from '../../engine/contract/describe';
+import { noOwnTexts } from '../../engine/contract/describe';
 import type { ProcessId } from '../../engine/kernel/ids';
 import type { ProtocolTypes } from '../../engine/kernel/protocol';
 import type { Process, Setup } from '../../engine/kernel/world';

@@ -1,6 +1,6 @@
-import { type Model, modelOf } from '../../engine/kernel/model';
+import { type Model, modelOf } from '../../engine/contract/model';
+import type { Reach, Wanted } from '../../engine/contract/reach';
 import type { ProtocolTypes } from '../../engine/kernel/protocol';
-import type { Reach, Wanted } from '../../engine/kernel/reach';
 
 /** The model of `check/`, with the goals that a user can type. */
 export const withReach = <P extends ProtocolTypes>(model: Model<P>, reach: Reach<P>): Model =>

@@ -1,6 +1,6 @@
-import type { Sentence } from '../../engine/kernel/describe';
+import type { Ring } from '../../engine/contract/ring';
 import type { ProtocolTypes } from '../../engine/kernel/protocol';
-import type { Ring } from '../../engine/kernel/ring';
+import type { Sentence } from '../../engine/kernel/sentence';
 import { isRunning, type Process } from '../../engine/kernel/world';
 
 /** The ring of a timer, if that runs. The text of its meaning has the id of its name, followed by `.meaning`. */

@@ -1,4 +1,4 @@
-import type { Bounds } from '../../engine/kernel/model';
+import type { Bounds } from '../../engine/contract/model';
 
 /** The faults that can undo a vote of three voters until two have it on disk. With so many, a search is fast only in one order of messages. */
 export const stakeFaults = (growth: Bounds['growth']): readonly Partial<Bounds>[] => [

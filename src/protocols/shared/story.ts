@@ -1,7 +1,4 @@
-import type { Portrait, Subject } from '../../engine/kernel/describe';
-import type { ProcessId } from '../../engine/kernel/ids';
-import type { Facts, ProtocolTypes } from '../../engine/kernel/protocol';
-import { actorOf } from '../../engine/kernel/run';
+import type { Portrait, Subject } from '../../engine/contract/describe';
 import {
   type Cell,
   type Claim,
@@ -12,7 +9,10 @@ import {
   type StorySentence,
   type Token,
   type WhatIf,
-} from '../../engine/kernel/story';
+} from '../../engine/contract/story';
+import type { ProcessId } from '../../engine/kernel/ids';
+import type { Facts, ProtocolTypes } from '../../engine/kernel/protocol';
+import { actorOf } from '../../engine/kernel/run';
 import { last } from '../../engine/kernel/vector';
 import { isRunning, nameIn, type Process, processOf, type World } from '../../engine/kernel/world';
 

@@ -1,6 +1,6 @@
-import type { Cause, CausePart } from '../../engine/kernel/cause';
+import type { Cause, CausePart } from '../../engine/contract/cause';
+import type { Token } from '../../engine/contract/story';
 import type { ProcessId } from '../../engine/kernel/ids';
-import type { Token } from '../../engine/kernel/story';
 
 export interface Answer {
   readonly name: string;

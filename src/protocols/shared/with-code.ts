@@ -1,7 +1,8 @@
+import type { Dialect } from '../../engine/contract/dialect';
 import { type Code, longestCode } from '../../engine/kernel/code';
 import { mayRun } from '../../engine/kernel/decision';
-import type { Dialect, Read } from '../../engine/kernel/dialect';
 import type { Protocol, ProtocolTypes } from '../../engine/kernel/protocol';
+import type { Read } from '../../engine/kernel/read-result';
 import type { Setup } from '../../engine/kernel/world';
 import { isRecord } from './fields';
 

@@ -1,5 +1,6 @@
-import type { Expectation, ReadWords, VerbHelp } from '../../engine/kernel/dialect';
+import type { Expectation, VerbHelp } from '../../engine/contract/dialect';
 import type { ProtocolTypes } from '../../engine/kernel/protocol';
+import type { ReadWords } from '../../engine/kernel/read-result';
 import type { Trace } from '../../engine/kernel/trace';
 import type { Setup } from '../../engine/kernel/world';
 

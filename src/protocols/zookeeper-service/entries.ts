@@ -1,5 +1,5 @@
-import { entryOf, type ProtocolEntry } from '../../engine/kernel/entry';
-import { sheetNames } from '../../engine/kernel/sheet-names';
+import { entryOf, type ProtocolEntry } from '../../engine/contract/entry';
+import { sheetNames } from '../../engine/contract/sheet-names';
 import { withFaults } from '../shared/faults/with-faults';
 import { zookeeperEntry } from '../zookeeper/entries';
 import { dialect } from './explain/dialect/dialect';

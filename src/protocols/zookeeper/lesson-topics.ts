@@ -1,4 +1,4 @@
-import type { LessonTopics } from '../../engine/kernel/lesson-topics';
+import type { LessonTopics } from '../../engine/contract/lesson-topics';
 import type { ClaimKind } from './explain/story/kinds';
 
 export const lessonTopics: Readonly<Record<string, LessonTopics<ClaimKind>>> = {

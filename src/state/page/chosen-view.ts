@@ -1,6 +1,6 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import type { ProtocolEntry } from '../../engine/kernel/entry';
+import type { ProtocolEntry } from '../../engine/contract/entry';
 import { type NamedView, sheetNameIn, viewNameIn } from '../../engine/story/named-view';
 import type { ViewName } from '../../engine/story/view-facts';
 import { usePlayer } from '../player/use-player';

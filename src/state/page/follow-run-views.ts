@@ -1,4 +1,4 @@
-import { readSheetView, type SheetView } from '../../engine/kernel/sheet-names';
+import { readSheetView, type SheetView } from '../../engine/contract/sheet-names';
 import { setViewOfRun } from './chosen-view';
 import type { PageStore, Whereabouts } from './contract';
 

@@ -1,4 +1,4 @@
-import type { Tool } from '../../engine/kernel/search-hints';
+import type { Tool } from '../../engine/contract/search-hints';
 import type { Link, StopName } from '../../engine/lessons/lesson';
 import type { ScenarioSource } from '../../engine/runs/registry';
 import { openInquiry } from './checking';

@@ -1,5 +1,5 @@
+import type { WhatIf } from '../../engine/contract/story';
 import { oncePer } from '../../engine/kernel/once-per';
-import type { WhatIf } from '../../engine/kernel/story';
 import { last, toArray } from '../../engine/kernel/vector';
 import { hasCutLink, nameIn } from '../../engine/kernel/world';
 import { currentTrace, worldAtPlayhead } from '../../engine/runs/selectors';

@@ -1,5 +1,5 @@
+import type { Tool } from '../../engine/contract/search-hints';
 import type { Inquiry } from '../../engine/findings/inquiry';
-import type { Tool } from '../../engine/kernel/search-hints';
 import type { StopName } from '../../engine/lessons/lesson';
 
 export const reviseFilters = ['frequent', 'missed', 'all'] as const;

@@ -1,6 +1,6 @@
+import type { SheetView } from '../../engine/contract/sheet-names';
 import type { StepIndex } from '../../engine/kernel/ids';
 import type { ProtocolTypes } from '../../engine/kernel/protocol';
-import type { SheetView } from '../../engine/kernel/sheet-names';
 import type { Trace } from '../../engine/kernel/trace';
 import type { AnyTrace } from '../../engine/runs/any-trace';
 import type { MadeRun, Note } from '../../engine/runs/made-run';

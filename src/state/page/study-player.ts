@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../../engine/kernel/entry';
+import type { ProtocolEntry } from '../../engine/contract/entry';
 import { instant } from '../../engine/kernel/ids';
 import type { AnyTrace } from '../../engine/runs/any-trace';
 import { madeRunOf } from '../../engine/runs/made-run';

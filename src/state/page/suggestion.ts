@@ -1,5 +1,5 @@
+import { type Claim, isWhatIf, type WhatIf } from '../../engine/contract/story';
 import { oncePer } from '../../engine/kernel/once-per';
-import { type Claim, isWhatIf, type WhatIf } from '../../engine/kernel/story';
 import { last } from '../../engine/kernel/vector';
 import { nameIn } from '../../engine/kernel/world';
 import { currentTrace, worldAtPlayhead } from '../../engine/runs/selectors';

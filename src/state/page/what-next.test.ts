@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { isWhatIf } from '../../engine/contract/story';
 import { createTranslator } from '../../engine/i18n/translator';
 import type { StepIndex } from '../../engine/kernel/ids';
 import { runLimits } from '../../engine/kernel/limits';
-import { isWhatIf } from '../../engine/kernel/story';
 import type { PlayerState } from '../player/contract';
 import { playerOf } from '../player/player-fixture';
 import { notedIn } from './talk/speaker-notes';

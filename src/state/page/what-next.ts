@@ -1,8 +1,8 @@
+import { type Claim, isWhatIf, lifeOf, type Story, type WhatIf } from '../../engine/contract/story';
 import { foundId } from '../../engine/findings/found-id';
 import { runLimits } from '../../engine/kernel/limits';
 import { oncePer } from '../../engine/kernel/once-per';
 import type { ProtocolTypes } from '../../engine/kernel/protocol';
-import { type Claim, isWhatIf, lifeOf, type Story, type WhatIf } from '../../engine/kernel/story';
 import { last } from '../../engine/kernel/vector';
 import { hasCutLink, nameIn } from '../../engine/kernel/world';
 import type { AnyWorld } from '../../engine/runs/any-trace';

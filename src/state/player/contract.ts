@@ -1,9 +1,9 @@
 import type { StoreApi } from 'zustand/vanilla';
+import type { JoinRefusal } from '../../engine/contract/joining';
 import type { Act } from '../../engine/kernel/act';
-import type { Sentence } from '../../engine/kernel/describe';
 import type { Instant, ProcessId, StepIndex } from '../../engine/kernel/ids';
-import type { JoinRefusal } from '../../engine/kernel/joining';
 import type { ProtocolTypes } from '../../engine/kernel/protocol';
+import type { Sentence } from '../../engine/kernel/sentence';
 import type { AnyTrace } from '../../engine/runs/any-trace';
 import type { MadeRun } from '../../engine/runs/made-run';
 import type { CommandProblem, Notice } from '../../engine/runs/notice';

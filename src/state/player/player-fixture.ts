@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../../engine/kernel/entry';
+import type { ProtocolEntry } from '../../engine/contract/entry';
 import { zookeeperEntry } from '../../protocols/zookeeper/entries';
 import type { PlayerStore } from './contract';
 import { createPlayer } from './create-player';

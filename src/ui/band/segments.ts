@@ -1,7 +1,7 @@
+import type { Era } from '../../engine/contract/story';
 import type { Translate } from '../../engine/i18n/translator';
-import type { Sentence } from '../../engine/kernel/describe';
 import type { Instant } from '../../engine/kernel/ids';
-import type { Era } from '../../engine/kernel/story';
+import type { Sentence } from '../../engine/kernel/sentence';
 import { at, lowerBound } from '../../engine/kernel/vector';
 import { lengthOf, secondAt } from '../../engine/story/reading';
 import type { Lane } from '../../engine/story/telling';

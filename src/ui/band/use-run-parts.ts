@@ -1,6 +1,6 @@
 import { useShallow } from 'zustand/react/shallow';
+import type { ProtocolEntry } from '../../engine/contract/entry';
 import { useWords } from '../../engine/i18n/use-words';
-import type { ProtocolEntry } from '../../engine/kernel/entry';
 import { oncePer } from '../../engine/kernel/once-per';
 import type { AnyWorld } from '../../engine/runs/any-trace';
 import { worldAtPlayhead } from '../../engine/runs/selectors';

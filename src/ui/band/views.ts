@@ -1,5 +1,5 @@
 import type { ComponentType } from 'react';
-import type { ProtocolEntry } from '../../engine/kernel/entry';
+import type { ProtocolEntry } from '../../engine/contract/entry';
 import { type ViewName, viewNames } from '../../engine/story/view-facts';
 import type { PlayerState } from '../../state/player/contract';
 import { hasAlgorithm } from '../late/algorithms';

@@ -1,7 +1,7 @@
 import { type JSX, useId } from 'react';
+import type { FormField } from '../../engine/contract/setup-form';
 import { useWords } from '../../engine/i18n/use-words';
-import type { Problem } from '../../engine/kernel/dialect';
-import type { FormField } from '../../engine/kernel/setup-form';
+import type { Problem } from '../../engine/kernel/read-result';
 import { expectedOf } from '../../engine/runs/start/cluster-draft';
 import { Check, Input, Select, verbatim } from '../controls';
 

@@ -1,7 +1,7 @@
 import { Fragment, type JSX } from 'react';
+import { type Answers, type FieldGroup, type FormField, fieldKey } from '../../engine/contract/setup-form';
 import { useWords } from '../../engine/i18n/use-words';
-import type { Problem } from '../../engine/kernel/dialect';
-import { type Answers, type FieldGroup, type FormField, fieldKey } from '../../engine/kernel/setup-form';
+import type { Problem } from '../../engine/kernel/read-result';
 import { countOff } from '../../engine/runs/start/cluster-draft';
 import { Button } from '../controls';
 import { DraftField } from './draft-field';

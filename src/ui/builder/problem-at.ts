@@ -1,4 +1,4 @@
-import type { Problem } from '../../engine/kernel/dialect';
+import type { Problem } from '../../engine/kernel/read-result';
 
 /** The problem for a field: at its path, or at a path inside it. */
 export function problemAt(problems: readonly Problem[], path: readonly string[]): Problem | null {

@@ -1,6 +1,6 @@
+import { type Answers, impossibleStart } from '../../engine/contract/answers';
+import type { LogSyntax } from '../../engine/contract/start-board';
 import type { Translate } from '../../engine/i18n/translator';
-import { type Answers, impossibleStart } from '../../engine/kernel/answers';
-import type { LogSyntax } from '../../engine/kernel/start-board';
 import { nameIn } from '../../engine/kernel/world';
 import type { Mistake, ReadStart, Spot } from '../../engine/runs/start/read-start';
 

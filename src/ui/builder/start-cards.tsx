@@ -1,6 +1,6 @@
 import type { ChangeEvent, JSX } from 'react';
+import type { CardField } from '../../engine/contract/start-board';
 import { useWords } from '../../engine/i18n/use-words';
-import type { CardField } from '../../engine/kernel/start-board';
 import { answersOf, groupsOf, withAnswers } from '../../engine/runs/start/draft';
 import { add, remove, withCard, withText } from '../../engine/runs/start/edits';
 import type { ReadSeat } from '../../engine/runs/start/read-start';

@@ -8,9 +8,9 @@ import {
   useRef,
   useState,
 } from 'react';
+import type { Answers } from '../../engine/contract/answers';
 import { useSpokenLanguages } from '../../engine/i18n/use-spoken-languages';
 import { useWords } from '../../engine/i18n/use-words';
-import type { Answers } from '../../engine/kernel/answers';
 import type { BuildOffer } from '../../engine/runs/start/cluster-draft';
 import { paste } from '../../engine/runs/start/paste';
 import { readStart, type Titles } from '../../engine/runs/start/read-start';

@@ -1,6 +1,6 @@
 import { type ClipboardEvent, type CSSProperties, type JSX, type KeyboardEvent, useState } from 'react';
+import type { LogSyntax } from '../../engine/contract/start-board';
 import { useWords } from '../../engine/i18n/use-words';
-import type { LogSyntax } from '../../engine/kernel/start-board';
 import { withText } from '../../engine/runs/start/edits';
 import { paste } from '../../engine/runs/start/paste';
 import type { ReadSeat } from '../../engine/runs/start/read-start';

@@ -1,6 +1,6 @@
 import type { JSX } from 'react';
+import { fieldKey } from '../../engine/contract/setup-form';
 import { useWords } from '../../engine/i18n/use-words';
-import { fieldKey } from '../../engine/kernel/setup-form';
 import { type BuildOffer, defaultDraft } from '../../engine/runs/start/cluster-draft';
 import { answersOf, withAnswers } from '../../engine/runs/start/draft';
 import type { ReadStart } from '../../engine/runs/start/read-start';

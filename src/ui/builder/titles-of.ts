@@ -1,6 +1,6 @@
 import type { LanguageTag } from '../../engine/i18n/languages';
 import { createTranslator, type Translate } from '../../engine/i18n/translator';
-import type { Sentence } from '../../engine/kernel/describe';
+import type { Sentence } from '../../engine/kernel/sentence';
 
 /** A text in every loaded language, so that it changes with the language of the page. */
 export function titlesOf(

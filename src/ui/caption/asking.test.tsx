@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { Question } from '../../engine/kernel/describe';
+import type { Question } from '../../engine/contract/describe';
 import type { PageStore } from '../../state/page/contract';
 import { createPage } from '../../state/page/create-page';
 import { currentState } from '../../state/page/current-run';

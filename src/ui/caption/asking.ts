@@ -1,7 +1,7 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import type { Question } from '../../engine/kernel/describe';
-import type { Claim } from '../../engine/kernel/story';
+import type { Question } from '../../engine/contract/describe';
+import type { Claim } from '../../engine/contract/story';
 import type { AnyTrace } from '../../engine/runs/any-trace';
 import { currentTrace } from '../../engine/runs/selectors';
 import type { PlayerStore } from '../../state/player/contract';

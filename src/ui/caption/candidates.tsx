@@ -1,6 +1,6 @@
 import type { JSX } from 'react';
+import type { Tally } from '../../engine/contract/story';
 import { useWords } from '../../engine/i18n/use-words';
-import type { Tally } from '../../engine/kernel/story';
 import type { AnyWorld } from '../../engine/runs/any-trace';
 import { playsQuickly } from '../../state/player/story/pace';
 import { usePlayer } from '../../state/player/use-player';

@@ -1,6 +1,6 @@
 import type { JSX } from 'react';
+import type { Contest } from '../../engine/contract/contest';
 import { useWords } from '../../engine/i18n/use-words';
-import type { Contest } from '../../engine/kernel/contest';
 import './contest-table.css';
 
 /** Why one vote beats another. The first row that differs decides. */

@@ -1,5 +1,5 @@
 import { createContext, useContext } from 'react';
-import type { Explainer } from '../../engine/kernel/describe';
+import type { Explainer } from '../../engine/contract/describe';
 import type { ProtocolTypes } from '../../engine/kernel/protocol';
 
 /** The questions and answers of the current protocol. The app provides them. */

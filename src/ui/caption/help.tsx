@@ -1,6 +1,6 @@
 import { type CSSProperties, createContext, type JSX, type ReactNode, use, useEffect } from 'react';
+import type { Term } from '../../engine/contract/story';
 import { useWords } from '../../engine/i18n/use-words';
-import type { Term } from '../../engine/kernel/story';
 import { useKeys } from '../keys/use-keys';
 import { IsKeyInHeader } from './header-key';
 import './help.css';

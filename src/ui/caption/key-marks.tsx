@@ -1,7 +1,7 @@
 import type { JSX } from 'react';
+import type { Era } from '../../engine/contract/story';
+import type { TokenForm } from '../../engine/contract/token-form';
 import type { Translate } from '../../engine/i18n/translator';
-import type { Era } from '../../engine/kernel/story';
-import type { TokenForm } from '../../engine/kernel/token-form';
 import { ownName, type Speaker } from '../../engine/story/own-name';
 import { eraColour, eraInk } from '../stage/era-colour';
 import { Mark } from '../stage/mark';

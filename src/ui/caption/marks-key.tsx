@@ -1,6 +1,6 @@
 import type { JSX } from 'react';
+import type { Tally, Term } from '../../engine/contract/story';
 import { useWords } from '../../engine/i18n/use-words';
-import type { Tally, Term } from '../../engine/kernel/story';
 import { toArray } from '../../engine/kernel/vector';
 import { worldAtPlayhead } from '../../engine/runs/selectors';
 import { ringsIn } from '../../engine/story/rings';

@@ -1,7 +1,7 @@
 import { type JSX, type MouseEvent, useEffect, useRef } from 'react';
+import { type Claim, isWhatIf } from '../../engine/contract/story';
 import { useWords } from '../../engine/i18n/use-words';
 import type { Instant } from '../../engine/kernel/ids';
-import { type Claim, isWhatIf } from '../../engine/kernel/story';
 import { setCrashPanelOpen } from '../../state/page/crash-panel';
 import { tryOut } from '../../state/player/acts/try-out';
 import type { PlayerStore } from '../../state/player/contract';

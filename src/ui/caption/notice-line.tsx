@@ -1,6 +1,6 @@
 import { type JSX, useEffect } from 'react';
 import { useWords } from '../../engine/i18n/use-words';
-import type { Sentence } from '../../engine/kernel/describe';
+import type { Sentence } from '../../engine/kernel/sentence';
 import type { CommandProblem, Notice } from '../../engine/runs/notice';
 import { currentTrace } from '../../engine/runs/selectors';
 import { currentState } from '../../state/page/current-run';

@@ -1,6 +1,6 @@
 import { type ComponentType, createContext, type JSX, use } from 'react';
+import { type Claim, isWhatIf } from '../../engine/contract/story';
 import { useWords } from '../../engine/i18n/use-words';
-import { type Claim, isWhatIf } from '../../engine/kernel/story';
 import { textWidth } from '../../engine/text/text-width';
 import { suggestion } from '../../state/page/suggestion';
 import { nextQuestion } from '../../state/page/what-next';

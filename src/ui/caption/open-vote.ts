@@ -1,4 +1,4 @@
-import type { Place, Tally } from '../../engine/kernel/story';
+import type { Place, Tally } from '../../engine/contract/story';
 import { voteIn } from '../../engine/story/changed-votes';
 
 export interface Candidate {

@@ -1,4 +1,4 @@
-import type { Question } from '../../engine/kernel/describe';
+import type { Question } from '../../engine/contract/describe';
 
 /** Identifies a question across steps, so that an open answer stays open while the run plays. */
 export function questionKey({ kind, about }: Question): string {

@@ -1,6 +1,6 @@
 import type { JSX, SVGProps } from 'react';
+import type { Era, Tally } from '../../engine/contract/story';
 import { useWords } from '../../engine/i18n/use-words';
-import type { Era, Tally } from '../../engine/kernel/story';
 import { nameIn } from '../../engine/kernel/world';
 import type { AnyWorld } from '../../engine/runs/any-trace';
 import { eraColour, eraInk, paintOf } from '../stage/era-colour';

@@ -1,9 +1,9 @@
+import type { Tally } from '../../engine/contract/story';
+import { together } from '../../engine/contract/together';
 import { useWords } from '../../engine/i18n/use-words';
 import { unordered } from '../../engine/kernel/agenda';
-import type { Sentence } from '../../engine/kernel/describe';
 import type { ProcessId } from '../../engine/kernel/ids';
-import type { Tally } from '../../engine/kernel/story';
-import { together } from '../../engine/kernel/together';
+import type { Sentence } from '../../engine/kernel/sentence';
 import { positionOf, processOf } from '../../engine/kernel/world';
 import type { AnyWorld } from '../../engine/runs/any-trace';
 

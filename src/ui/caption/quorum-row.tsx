@@ -1,6 +1,6 @@
 import type { JSX, ReactNode } from 'react';
+import type { Tally } from '../../engine/contract/story';
 import { useWords } from '../../engine/i18n/use-words';
-import type { Tally } from '../../engine/kernel/story';
 import { worldAtPlayhead } from '../../engine/runs/selectors';
 import { usePlayer } from '../../state/player/use-player';
 import { Candidates, useCandidates } from './candidates';

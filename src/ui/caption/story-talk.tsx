@@ -1,7 +1,7 @@
 import { type ComponentType, type JSX, useEffect, useMemo, useState } from 'react';
+import type { Question } from '../../engine/contract/describe';
+import type { Tally, Term } from '../../engine/contract/story';
 import { useWords } from '../../engine/i18n/use-words';
-import type { Question } from '../../engine/kernel/describe';
-import type { Tally, Term } from '../../engine/kernel/story';
 import { worldAtPlayhead } from '../../engine/runs/selectors';
 import type { Scene } from '../../engine/story/telling';
 import type { ViewName } from '../../engine/story/view-facts';

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
+import type { Term } from '../../engine/contract/story';
+import { wordTerm } from '../../engine/contract/word-term';
 import { createTranslator, provideTexts, withoutValues } from '../../engine/i18n/translator';
 import { instant, stepIndex } from '../../engine/kernel/ids';
-import type { Term } from '../../engine/kernel/story';
-import { wordTerm } from '../../engine/kernel/word-term';
 import type { Scene } from '../../engine/story/telling';
 import { claim } from '../../protocols/shared/story';
 import { findTerms, termsAt } from './terms';

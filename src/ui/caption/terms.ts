@@ -1,5 +1,5 @@
+import type { Term } from '../../engine/contract/story';
 import type { Translate } from '../../engine/i18n/translator';
-import type { Term } from '../../engine/kernel/story';
 import type { Scene } from '../../engine/story/telling';
 
 /** A word of a text that has an explanation. */

@@ -1,10 +1,10 @@
 import { useMemo } from 'react';
+import type { Tally, Term } from '../../engine/contract/story';
+import { wordTerm } from '../../engine/contract/word-term';
 import { withoutValues } from '../../engine/i18n/translator';
 import { useWords } from '../../engine/i18n/use-words';
-import type { Sentence } from '../../engine/kernel/describe';
-import type { Tally, Term } from '../../engine/kernel/story';
+import type { Sentence } from '../../engine/kernel/sentence';
 import { toArray } from '../../engine/kernel/vector';
-import { wordTerm } from '../../engine/kernel/word-term';
 import { isNote } from '../../engine/story/notes';
 import type { Scene } from '../../engine/story/telling';
 import { usePlayer } from '../../state/player/use-player';

@@ -1,8 +1,8 @@
 import type { JSX } from 'react';
+import type { Receipt } from '../../engine/contract/receipt';
 import type { Translate } from '../../engine/i18n/translator';
 import { useWords } from '../../engine/i18n/use-words';
 import type { Instant } from '../../engine/kernel/ids';
-import type { Receipt } from '../../engine/kernel/receipt';
 import { heardText, tagOf } from '../../engine/story/receipts';
 import { textWidth } from '../../engine/text/text-width';
 import { type ClientDesign, clientWidth } from '../layout/client-designs';

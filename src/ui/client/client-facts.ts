@@ -1,8 +1,8 @@
+import type { ProtocolEntry } from '../../engine/contract/entry';
+import type { Receipt } from '../../engine/contract/receipt';
+import { lifeOf } from '../../engine/contract/story';
 import type { Translate } from '../../engine/i18n/translator';
-import type { ProtocolEntry } from '../../engine/kernel/entry';
 import type { Instant, ProcessId } from '../../engine/kernel/ids';
-import type { Receipt } from '../../engine/kernel/receipt';
-import { lifeOf } from '../../engine/kernel/story';
 import { processOf } from '../../engine/kernel/world';
 import type { AnyTrace } from '../../engine/runs/any-trace';
 import { type Outage, outageOf, outageText } from '../../engine/story/outage';

@@ -1,7 +1,7 @@
 import type { JSX } from 'react';
+import type { Receipt } from '../../engine/contract/receipt';
 import type { Translate } from '../../engine/i18n/translator';
 import { useWords } from '../../engine/i18n/use-words';
-import type { Receipt } from '../../engine/kernel/receipt';
 import { heardText } from '../../engine/story/receipts';
 import { cutTo, textWidth } from '../../engine/text/text-width';
 import type { ClientDesign } from '../layout/client-designs';

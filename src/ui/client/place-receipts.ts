@@ -1,5 +1,5 @@
+import type { Receipt } from '../../engine/contract/receipt';
 import type { Translate } from '../../engine/i18n/translator';
-import type { Receipt } from '../../engine/kernel/receipt';
 import { textWidth } from '../../engine/text/text-width';
 import type { ClientDesign } from '../layout/client-designs';
 import { answerText } from './client-facts';

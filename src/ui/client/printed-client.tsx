@@ -1,5 +1,5 @@
 import { type JSX, use } from 'react';
-import type { ProtocolEntry } from '../../engine/kernel/entry';
+import type { ProtocolEntry } from '../../engine/contract/entry';
 import type { Instant } from '../../engine/kernel/ids';
 import type { AnyTrace } from '../../engine/runs/any-trace';
 import type { Telling } from '../../engine/story/telling';

@@ -1,7 +1,7 @@
 import type { JSX, SVGProps } from 'react';
+import type { Heard, Receipt } from '../../engine/contract/receipt';
 import type { Translate } from '../../engine/i18n/translator';
 import { useWords } from '../../engine/i18n/use-words';
-import type { Heard, Receipt } from '../../engine/kernel/receipt';
 import { tagOf } from '../../engine/story/receipts';
 import { cutTo, textWidth } from '../../engine/text/text-width';
 import { eraColour, paintOf } from '../stage/era-colour';

@@ -1,4 +1,4 @@
-import type { Heard } from '../../engine/kernel/receipt';
+import type { Heard } from '../../engine/contract/receipt';
 
 /** Strokes in a box of 16 by 16. */
 export const heardSigns: Readonly<Record<Heard, string>> = {

@@ -1,5 +1,5 @@
-import type { Sentence } from '../../engine/kernel/describe';
-import type { Receipt } from '../../engine/kernel/receipt';
+import type { Receipt } from '../../engine/contract/receipt';
+import type { Sentence } from '../../engine/kernel/sentence';
 import { heardText } from '../../engine/story/receipts';
 
 /** A request or an answer on the client's wire. */

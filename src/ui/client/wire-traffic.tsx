@@ -1,7 +1,7 @@
 import { select } from 'd3-selection';
 import { type JSX, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import type { Receipt } from '../../engine/contract/receipt';
 import { useWords } from '../../engine/i18n/use-words';
-import type { Receipt } from '../../engine/kernel/receipt';
 import { currentTrace } from '../../engine/runs/selectors';
 import { cutTo, textWidth } from '../../engine/text/text-width';
 import { isMoving } from '../../state/player/playback/is-moving';

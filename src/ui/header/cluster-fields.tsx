@@ -1,6 +1,6 @@
 import { type JSX, type ReactNode, use } from 'react';
+import type { ClusterSize } from '../../engine/contract/sizing';
 import { useWords } from '../../engine/i18n/use-words';
-import type { ClusterSize } from '../../engine/kernel/sizing';
 import { type ProtocolTab, variantKeyOf } from '../../engine/runs/protocol-tab';
 import { type ClusterChange, nextSize } from '../../engine/runs/resized-cluster';
 import { currentTrace } from '../../engine/runs/selectors';

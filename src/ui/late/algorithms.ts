@@ -1,8 +1,8 @@
+import type { Algorithm } from '../../engine/contract/algorithm';
+import type { ProtocolEntry } from '../../engine/contract/entry';
 import type { LanguageTag } from '../../engine/i18n/languages';
 import { loadTexts } from '../../engine/i18n/load-texts';
-import type { Algorithm } from '../../engine/kernel/algorithm';
 import { assert } from '../../engine/kernel/assert';
-import type { ProtocolEntry } from '../../engine/kernel/entry';
 
 /** How to load the algorithm of each protocol, by its id. The app fills it. */
 export const algorithmLoaders = new Map<string, () => Promise<Algorithm | undefined>>();

@@ -1,6 +1,6 @@
 import type { ComponentType, JSX } from 'react';
+import type { ProtocolEntry } from '../../engine/contract/entry';
 import type { LanguageTag } from '../../engine/i18n/languages';
-import type { ProtocolEntry } from '../../engine/kernel/entry';
 import type { Instant } from '../../engine/kernel/ids';
 import type { AnyTrace } from '../../engine/runs/any-trace';
 import type { StepRange } from '../../engine/trace-formats/step-range';

@@ -1,8 +1,8 @@
 import { type JSX, useMemo } from 'react';
+import type { ProtocolEntry } from '../../engine/contract/entry';
+import type { Tally } from '../../engine/contract/story';
 import { useWords } from '../../engine/i18n/use-words';
-import type { ProtocolEntry } from '../../engine/kernel/entry';
 import type { Instant } from '../../engine/kernel/ids';
-import type { Tally } from '../../engine/kernel/story';
 import { at } from '../../engine/kernel/vector';
 import { hasCutLink } from '../../engine/kernel/world';
 import type { AnyTrace, AnyWorld } from '../../engine/runs/any-trace';

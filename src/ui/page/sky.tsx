@@ -1,7 +1,7 @@
 import { type JSX, useMemo, useRef } from 'react';
+import type { Place } from '../../engine/contract/story';
 import { useWords } from '../../engine/i18n/use-words';
 import { isByHand } from '../../engine/kernel/by-hand';
-import type { Place } from '../../engine/kernel/story';
 import type { AnyWorld } from '../../engine/runs/any-trace';
 import type { Flight } from '../../engine/story/telling';
 import type { ToldRun } from '../../state/player/story/told-run';

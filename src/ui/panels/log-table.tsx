@@ -1,6 +1,6 @@
 import { type JSX, useEffect, useRef } from 'react';
+import type { LogCell } from '../../engine/contract/describe';
 import { useWords } from '../../engine/i18n/use-words';
-import type { LogCell } from '../../engine/kernel/describe';
 import type { ProcessId } from '../../engine/kernel/ids';
 import { usePlayer } from '../../state/player/use-player';
 import { useViewport } from './use-viewport';

@@ -1,7 +1,7 @@
 import type { JSX } from 'react';
 import { createStore } from 'zustand/vanilla';
+import type { Tool } from '../../engine/contract/search-hints';
 import type { ProtocolTypes } from '../../engine/kernel/protocol';
-import type { Tool } from '../../engine/kernel/search-hints';
 import type { Trace } from '../../engine/kernel/trace';
 import type { Process, World } from '../../engine/kernel/world';
 import type { Registry } from '../../engine/runs/registry';

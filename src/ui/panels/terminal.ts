@@ -1,10 +1,10 @@
 import { type ComponentType, createContext } from 'react';
 import { createStore } from 'zustand/vanilla';
+import type { ProtocolEntry } from '../../engine/contract/entry';
+import type { Printed } from '../../engine/contract/shell';
 import type { Translate } from '../../engine/i18n/translator';
-import type { Sentence } from '../../engine/kernel/describe';
-import type { ProtocolEntry } from '../../engine/kernel/entry';
 import type { Instant, ProcessId } from '../../engine/kernel/ids';
-import type { Printed } from '../../engine/kernel/shell';
+import type { Sentence } from '../../engine/kernel/sentence';
 import type { AnyTrace } from '../../engine/runs/any-trace';
 import type { Memory, Paste } from '../../engine/runs/shell-line';
 import type { PageStore } from '../../state/page/contract';

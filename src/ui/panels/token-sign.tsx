@@ -1,5 +1,5 @@
 import type { JSX } from 'react';
-import type { Token } from '../../engine/kernel/story';
+import type { Token } from '../../engine/contract/story';
 import { Mark, markWidth } from '../stage/mark';
 import { markOf } from '../stage/pill';
 

@@ -1,4 +1,4 @@
-import { type Cell, isToken } from '../../engine/kernel/story';
+import { type Cell, isToken } from '../../engine/contract/story';
 import { textWidth } from '../../engine/text/text-width';
 import { type AlignedLog, type CellRow, cellsIn, columnsOf, hasTermLabels, type Log, linedUp } from './card-cells';
 import { diskRoom, namedCells } from './card-disk';

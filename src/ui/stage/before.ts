@@ -1,4 +1,4 @@
-import type { Place } from '../../engine/kernel/story';
+import type { Place } from '../../engine/contract/story';
 import { at, lowerBound } from '../../engine/kernel/vector';
 import { voteIn } from '../../engine/story/changed-votes';
 import type { Lane } from '../../engine/story/telling';

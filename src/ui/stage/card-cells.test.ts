@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Cell } from '../../engine/kernel/story';
+import type { Cell } from '../../engine/contract/story';
 import { plainPlace } from '../../protocols/shared/story';
 import { cellsIn, cellsWithin, columnsOf } from './card-cells';
 

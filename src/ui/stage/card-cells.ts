@@ -1,4 +1,4 @@
-import type { Cell, Place } from '../../engine/kernel/story';
+import type { Cell, Place } from '../../engine/contract/story';
 import { markWidth } from './mark';
 
 export interface CellPlace {

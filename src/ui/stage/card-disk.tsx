@@ -1,5 +1,5 @@
 import type { JSX } from 'react';
-import { type Cell, isToken, type Token } from '../../engine/kernel/story';
+import { type Cell, isToken, type Token } from '../../engine/contract/story';
 import { textWidth } from '../../engine/text/text-width';
 import { type CellRow, cellsWithin, earlierMark, hasTermLabels, type RowCell } from './card-cells';
 import type { CardProps } from './card-props';

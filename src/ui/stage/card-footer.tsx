@@ -1,7 +1,7 @@
 import { select } from 'd3-selection';
 import { type JSX, type RefObject, useLayoutEffect } from 'react';
+import type { Footer } from '../../engine/contract/story';
 import type { Translate } from '../../engine/i18n/translator';
-import type { Footer } from '../../engine/kernel/story';
 import type { ScaledRing } from '../../engine/story/rings';
 import { textWidth } from '../../engine/text/text-width';
 import type { PlayerState } from '../../state/player/contract';

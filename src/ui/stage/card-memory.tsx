@@ -1,6 +1,6 @@
 import type { JSX } from 'react';
+import { isDown, isToken, type Place, type Token } from '../../engine/contract/story';
 import type { Translate } from '../../engine/i18n/translator';
-import { isDown, isToken, type Place, type Token } from '../../engine/kernel/story';
 import { asShortMark, longLabel } from '../../engine/story/ballot-text';
 import { textWidth } from '../../engine/text/text-width';
 import { leastHandheldText } from '../layout/geometry';

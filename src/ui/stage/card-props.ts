@@ -1,5 +1,5 @@
+import type { Face, Place } from '../../engine/contract/story';
 import type { Translate } from '../../engine/i18n/translator';
-import type { Face, Place } from '../../engine/kernel/story';
 import type { AlignedLog } from './card-cells';
 import type { Box, Row } from './row';
 import type { Sizes } from './sizes';

@@ -1,6 +1,6 @@
 import { type JSX, memo } from 'react';
 import { shallow } from 'zustand/shallow';
-import { isDown, isInferred, type Place } from '../../engine/kernel/story';
+import { isDown, isInferred, type Place } from '../../engine/contract/story';
 import type { ScaledRing } from '../../engine/story/rings';
 import { textWidth } from '../../engine/text/text-width';
 import { Disk, diskPad } from './card-disk';

@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../../engine/kernel/entry';
+import type { ProtocolEntry } from '../../engine/contract/entry';
 import { createPage } from '../../state/page/create-page';
 import { playerOf, stillClock } from '../../state/player/player-fixture';
 import { type Measures, measure } from '../layout/measures';

@@ -1,8 +1,8 @@
 import { type JSX, type KeyboardEvent, type MouseEvent, useRef } from 'react';
+import type { Face, Place } from '../../engine/contract/story';
 import { useWords } from '../../engine/i18n/use-words';
 import { isByHand } from '../../engine/kernel/by-hand';
 import { duration, type ProcessId } from '../../engine/kernel/ids';
-import type { Face, Place } from '../../engine/kernel/story';
 import { nameIn } from '../../engine/kernel/world';
 import type { AnyWorld } from '../../engine/runs/any-trace';
 import { currentTrace } from '../../engine/runs/selectors';

@@ -1,6 +1,6 @@
+import type { Cause, CausePart } from '../../engine/contract/cause';
+import { isToken, type Token } from '../../engine/contract/story';
 import type { Translate } from '../../engine/i18n/translator';
-import type { Cause, CausePart } from '../../engine/kernel/cause';
-import { isToken, type Token } from '../../engine/kernel/story';
 import { cutTo, textWidth } from '../../engine/text/text-width';
 import { markWidth } from './mark';
 

@@ -1,4 +1,4 @@
-import type { Token } from '../../engine/kernel/story';
+import type { Token } from '../../engine/contract/story';
 import { isVote, shortLabel } from '../../engine/story/ballot-text';
 import type { Measures } from '../layout/measures';
 import { paintOf } from './era-colour';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Place } from '../../engine/kernel/story';
+import type { Place } from '../../engine/contract/story';
 import { describeDisk } from '../../engine/story/describe-disk';
 import { describeCard } from './describe-card';
 

@@ -1,5 +1,5 @@
+import type { Face, Place } from '../../engine/contract/story';
 import type { Translate } from '../../engine/i18n/translator';
-import type { Face, Place } from '../../engine/kernel/story';
 import { describeDisk } from '../../engine/story/describe-disk';
 import { describeStatus } from '../../engine/story/describe-status';
 import type { ScaledRing } from '../../engine/story/rings';

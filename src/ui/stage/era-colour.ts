@@ -1,4 +1,4 @@
-import type { Coloured, Era } from '../../engine/kernel/story';
+import type { Coloured, Era } from '../../engine/contract/story';
 import { colourOfEra } from '../../engine/story/colour-of-era';
 
 export const eraName = (era: Era): string => String(colourOfEra(era));

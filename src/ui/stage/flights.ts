@@ -1,11 +1,11 @@
+import type { ProtocolEntry } from '../../engine/contract/entry';
+import type { Token } from '../../engine/contract/story';
 import type { Translate } from '../../engine/i18n/translator';
 import { type InFlight, unordered } from '../../engine/kernel/agenda';
 import { isByHand } from '../../engine/kernel/by-hand';
-import type { ProtocolEntry } from '../../engine/kernel/entry';
 import type { MessageId, ProcessId } from '../../engine/kernel/ids';
 import { oncePer } from '../../engine/kernel/once-per';
 import type { ProtocolTypes } from '../../engine/kernel/protocol';
-import type { Token } from '../../engine/kernel/story';
 import { at, lowerBound, slice } from '../../engine/kernel/vector';
 import { positionOf } from '../../engine/kernel/world';
 import type { AnyWorld } from '../../engine/runs/any-trace';

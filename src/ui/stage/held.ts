@@ -1,5 +1,5 @@
+import type { Token } from '../../engine/contract/story';
 import type { ConnectionId, MessageId } from '../../engine/kernel/ids';
-import type { Token } from '../../engine/kernel/story';
 import { isRunning } from '../../engine/kernel/world';
 import type { AnyWorld } from '../../engine/runs/any-trace';
 import { asShortMark } from '../../engine/story/ballot-text';

@@ -1,6 +1,6 @@
+import { isToken, type Token } from '../../engine/contract/story';
 import type { Translate } from '../../engine/i18n/translator';
-import type { Sentence } from '../../engine/kernel/describe';
-import { isToken, type Token } from '../../engine/kernel/story';
+import type { Sentence } from '../../engine/kernel/sentence';
 import { isVote } from '../../engine/story/ballot-text';
 import { textWidth } from '../../engine/text/text-width';
 import { markWidth } from './mark';

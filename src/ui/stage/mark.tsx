@@ -1,5 +1,5 @@
 import { type JSX, memo } from 'react';
-import type { Era, Token } from '../../engine/kernel/story';
+import type { Era, Token } from '../../engine/contract/story';
 import { isVote } from '../../engine/story/ballot-text';
 import { textWidth } from '../../engine/text/text-width';
 import { eraName, paintOf } from './era-colour';

@@ -1,5 +1,5 @@
 import type { JSX } from 'react';
-import type { Token } from '../../engine/kernel/story';
+import type { Token } from '../../engine/contract/story';
 import { asShortMark } from '../../engine/story/ballot-text';
 import { textWidth } from '../../engine/text/text-width';
 import { paintOf } from './era-colour';

@@ -1,11 +1,11 @@
 import { use } from 'react';
+import type { Cause } from '../../engine/contract/cause';
+import { isDown, type Place, type Story } from '../../engine/contract/story';
 import type { Translate } from '../../engine/i18n/translator';
 import { useWords } from '../../engine/i18n/use-words';
 import { isByHand } from '../../engine/kernel/by-hand';
-import type { Cause } from '../../engine/kernel/cause';
 import type { ProcessId } from '../../engine/kernel/ids';
 import type { ProtocolTypes } from '../../engine/kernel/protocol';
-import { isDown, type Place, type Story } from '../../engine/kernel/story';
 import { nameIn, positionOf } from '../../engine/kernel/world';
 import type { AnyTrace, AnyWorld } from '../../engine/runs/any-trace';
 import { facesIn } from '../../engine/story/faces-in';

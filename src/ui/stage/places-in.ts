@@ -1,5 +1,5 @@
+import type { Place, Story } from '../../engine/contract/story';
 import type { ProtocolTypes } from '../../engine/kernel/protocol';
-import type { Place, Story } from '../../engine/kernel/story';
 import type { AnyWorld } from '../../engine/runs/any-trace';
 import type { Measures } from '../layout/measures';
 

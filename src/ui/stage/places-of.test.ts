@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import type { Tally } from '../../engine/contract/story';
 import type { ProcessId } from '../../engine/kernel/ids';
-import type { Tally } from '../../engine/kernel/story';
 import { placesOf, type Quorum, shownTally } from './places-of';
 
 const id = (number: number): ProcessId => number as ProcessId;

@@ -1,5 +1,5 @@
+import type { Claim, Tally } from '../../engine/contract/story';
 import type { ProcessId } from '../../engine/kernel/ids';
-import type { Claim, Tally } from '../../engine/kernel/story';
 
 export type Quorum = Tally['quorums'][number];
 

@@ -1,7 +1,7 @@
 import { select } from 'd3-selection';
 import { createContext, type JSX, type RefObject, use, useLayoutEffect } from 'react';
+import type { Era, Story } from '../../engine/contract/story';
 import type { ProtocolTypes } from '../../engine/kernel/protocol';
-import type { Era, Story } from '../../engine/kernel/story';
 import type { AnyWorld } from '../../engine/runs/any-trace';
 import { ringsIn, type ScaledRing, shareOf } from '../../engine/story/rings';
 import { textWidth } from '../../engine/text/text-width';

@@ -1,8 +1,8 @@
 import type { JSX } from 'react';
+import type { Face, Place, Story } from '../../engine/contract/story';
 import { useWords } from '../../engine/i18n/use-words';
 import type { Instant } from '../../engine/kernel/ids';
 import type { ProtocolTypes } from '../../engine/kernel/protocol';
-import type { Face, Place, Story } from '../../engine/kernel/story';
 import { nameIn } from '../../engine/kernel/world';
 import type { AnyTrace } from '../../engine/runs/any-trace';
 import { facesIn } from '../../engine/story/faces-in';

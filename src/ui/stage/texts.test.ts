@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import type { Token } from '../../engine/contract/story';
 import type { MessageId } from '../../engine/kernel/ids';
-import type { Token } from '../../engine/kernel/story';
 import { areTouching, type Candidate, meant, textsFor } from './texts';
 
 const token: Token = { form: 'vote', label: 'S4', era: 'vacant', final: true, wave: '' };

@@ -1,5 +1,5 @@
+import type { Token } from '../../engine/contract/story';
 import type { MessageId } from '../../engine/kernel/ids';
-import type { Token } from '../../engine/kernel/story';
 import { isVote } from '../../engine/story/ballot-text';
 
 /** A message that could have text. */

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import type { Era, Place } from '../../engine/kernel/story';
+import type { Era, Place } from '../../engine/contract/story';
 import type { AnyWorld } from '../../engine/runs/any-trace';
 import { usePlayer } from '../../state/player/use-player';
 import { useScene } from '../layout/use-story';

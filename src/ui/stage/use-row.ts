@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { isToken, type Place } from '../../engine/kernel/story';
+import { isToken, type Place } from '../../engine/contract/story';
 import { slice } from '../../engine/kernel/vector';
 import { sidesOf } from '../../engine/kernel/world';
 import type { AnyWorld } from '../../engine/runs/any-trace';

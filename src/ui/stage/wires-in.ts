@@ -1,5 +1,5 @@
+import { type Era, isDown, type Place, type Story } from '../../engine/contract/story';
 import type { ProtocolTypes } from '../../engine/kernel/protocol';
-import { type Era, isDown, type Place, type Story } from '../../engine/kernel/story';
 import { isRunning, positionOf } from '../../engine/kernel/world';
 import type { AnyWorld } from '../../engine/runs/any-trace';
 import { paintOf } from './era-colour';

@@ -1,5 +1,5 @@
 import { type ComponentType, createContext, use } from 'react';
-import type { ProtocolEntry } from '../../engine/kernel/entry';
+import type { ProtocolEntry } from '../../engine/contract/entry';
 import { usePlayer } from '../../state/player/use-player';
 import type { LanesProps } from './time/past-time';
 import type { TimeLayout } from './time/time-layout';

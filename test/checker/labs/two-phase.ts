@@ -1,5 +1,5 @@
+import { type Model, modelOf } from '../../../src/engine/contract/model';
 import { duration, type ProcessId, processId } from '../../../src/engine/kernel/ids';
-import { type Model, modelOf } from '../../../src/engine/kernel/model';
 import type { Effect, Protocol, Reaction } from '../../../src/engine/kernel/protocol';
 import type { Referee, Seen } from '../../../src/engine/kernel/referee';
 import type { Setup } from '../../../src/engine/kernel/world';

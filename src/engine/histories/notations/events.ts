@@ -1,4 +1,4 @@
-import type { Sentence } from '../../kernel/describe';
+import type { Sentence } from '../../kernel/sentence';
 import type { Position } from '../operation';
 import { listed } from '../verdict-text';
 import { type Edn, ednText, fieldsOf, readEdn, readEdnAt } from './edn';

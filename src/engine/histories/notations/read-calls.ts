@@ -1,4 +1,4 @@
-import type { Sentence } from '../../kernel/describe';
+import type { Sentence } from '../../kernel/sentence';
 import { type Call, historyLimits, nil } from '../operation';
 import { type Edn, ednText, readEdnAt } from './edn';
 import { type Events, type HistoryEvent, nemesis } from './events';

@@ -1,5 +1,5 @@
-import type { Sentence } from '../../kernel/describe';
 import type { Facts } from '../../kernel/protocol';
+import type { Sentence } from '../../kernel/sentence';
 import type { Diagnostic } from '../../scenario/problem';
 import type { Operation, Position } from '../operation';
 

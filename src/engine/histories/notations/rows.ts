@@ -1,4 +1,4 @@
-import type { Sentence } from '../../kernel/describe';
+import type { Sentence } from '../../kernel/sentence';
 import { tokensIn } from '../../text/line-tokens';
 import { groupedBy, historyLimits, isQuestion, type Position } from '../operation';
 import { firstSpelling, withInitial } from '../read-history';

@@ -1,7 +1,7 @@
+import type { MessageLabel } from '../../contract/annotator';
 import type { Translate } from '../../i18n/translator';
-import type { MessageLabel } from '../../kernel/annotator';
-import type { Sentence } from '../../kernel/describe';
 import { oncePer } from '../../kernel/once-per';
+import type { Sentence } from '../../kernel/sentence';
 import { asDrawn } from '../../story/message-label';
 import { printableLine } from '../../text/printable';
 import { cutTo, textWidth } from '../../text/text-width';

@@ -1,6 +1,6 @@
+import type { Coloured, Place, Story } from '../../contract/story';
 import type { ProcessId, StepIndex } from '../../kernel/ids';
 import type { ProtocolTypes } from '../../kernel/protocol';
-import type { Coloured, Place, Story } from '../../kernel/story';
 import type { Trace } from '../../kernel/trace';
 import { processOf } from '../../kernel/world';
 import { colourOfEra } from '../../story/colour-of-era';

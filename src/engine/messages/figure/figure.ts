@@ -1,5 +1,5 @@
 import type { Translate } from '../../i18n/translator';
-import type { Sentence } from '../../kernel/describe';
+import type { Sentence } from '../../kernel/sentence';
 import type { Diagram } from '../diagram/diagram';
 import type { DrawnRow } from '../diagram/drawing';
 import { evenColumns, type LaneMembers } from '../diagram/lanes';

@@ -1,5 +1,5 @@
-import type { CrashPoint, CrashTable } from '../../kernel/crash-point';
-import type { ProtocolEntry } from '../../kernel/entry';
+import type { CrashPoint, CrashTable } from '../../contract/crash-point';
+import type { ProtocolEntry } from '../../contract/entry';
 import type { AnyWorld } from '../any-trace';
 
 /** Null if the protocol has no crash points. */

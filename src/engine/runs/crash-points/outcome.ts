@@ -1,4 +1,4 @@
-import type { Aftermath, CrashOutcome } from '../../kernel/crash-point';
+import type { Aftermath, CrashOutcome } from '../../contract/crash-point';
 import { isRunning, nameIn } from '../../kernel/world';
 import { receiptOf } from '../../story/receipts';
 import type { AnyTrace } from '../any-trace';

@@ -1,6 +1,6 @@
+import type { CrashTable } from '../../contract/crash-point';
+import type { ProtocolEntry } from '../../contract/entry';
 import { isByHand } from '../../kernel/by-hand';
-import type { CrashTable } from '../../kernel/crash-point';
-import type { ProtocolEntry } from '../../kernel/entry';
 import { type StepIndex, stepIndex } from '../../kernel/ids';
 import { rewind } from '../../kernel/run';
 import { at, toArray } from '../../kernel/vector';

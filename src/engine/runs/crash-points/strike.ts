@@ -1,7 +1,7 @@
+import { type CrashPoint, holdBack, type Progress } from '../../contract/crash-point';
+import type { ProtocolEntry } from '../../contract/entry';
 import type { Act } from '../../kernel/act';
 import { entries } from '../../kernel/agenda';
-import { type CrashPoint, holdBack, type Progress } from '../../kernel/crash-point';
-import type { ProtocolEntry } from '../../kernel/entry';
 import { instant, type MessageId, type ProcessId, requestId, type StepIndex } from '../../kernel/ids';
 import type { ProtocolTypes } from '../../kernel/protocol';
 import { toArray } from '../../kernel/vector';

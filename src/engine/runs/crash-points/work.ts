@@ -1,5 +1,5 @@
+import type { ProtocolEntry } from '../../contract/entry';
 import type { Act } from '../../kernel/act';
-import type { ProtocolEntry } from '../../kernel/entry';
 import type { Instant } from '../../kernel/ids';
 import { oncePer } from '../../kernel/once-per';
 import type { ProtocolTypes } from '../../kernel/protocol';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { loadOffers } from '../../../app/protocol-parts';
 import { entries } from '../../../cli/entries';
 import { sourceOf } from '../../../state/player/source-fixture';
-import { fieldKey } from '../../kernel/setup-form';
+import { fieldKey } from '../../contract/setup-form';
 import { frontMatterText } from '../front-matter-text';
 import { openScenario } from '../opening';
 import { type BuildOffer, countOff, defaultDraft, expectedOf, fieldsOf, protocolIn, readDraft } from './cluster-draft';

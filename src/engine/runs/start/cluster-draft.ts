@@ -1,8 +1,9 @@
-import type { Sentence } from '../../kernel/describe';
-import { expectedSentence, type Problem } from '../../kernel/dialect';
-import type { ProtocolEntry } from '../../kernel/entry';
+import { expectedSentence } from '../../contract/dialect';
+import type { ProtocolEntry } from '../../contract/entry';
+import { type Answers, type FormField, fieldKey, type SetupForm } from '../../contract/setup-form';
 import type { ProtocolTypes } from '../../kernel/protocol';
-import { type Answers, type FormField, fieldKey, type SetupForm } from '../../kernel/setup-form';
+import type { Problem } from '../../kernel/read-result';
+import type { Sentence } from '../../kernel/sentence';
 import type { Setup } from '../../kernel/world';
 import type { Parts } from '../../scenario/parts';
 import { asRead } from '../front-matter-text';

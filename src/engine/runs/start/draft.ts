@@ -1,8 +1,8 @@
+import { type Answers, fieldKey } from '../../contract/setup-form';
+import type { CardGroup, CardTexts } from '../../contract/start-board';
 import { assert } from '../../kernel/assert';
-import type { Read } from '../../kernel/dialect';
 import type { ProtocolTypes } from '../../kernel/protocol';
-import { type Answers, fieldKey } from '../../kernel/setup-form';
-import type { CardGroup, CardTexts } from '../../kernel/start-board';
+import type { Read } from '../../kernel/read-result';
 import type { Setup } from '../../kernel/world';
 import type { Parts } from '../../scenario/parts';
 import { readTypedSetup } from '../../scenario/typed-setup';

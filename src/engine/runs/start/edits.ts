@@ -1,5 +1,5 @@
-import type { Sentence } from '../../kernel/describe';
-import type { CardGroup } from '../../kernel/start-board';
+import type { CardGroup } from '../../contract/start-board';
+import type { Sentence } from '../../kernel/sentence';
 import { changedIn } from './cluster-draft';
 import { type Card, type Draft, emptyCard, readSettings, type Seat, seatKey, seatsOf, withAnswers } from './draft';
 

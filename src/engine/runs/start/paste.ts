@@ -1,5 +1,5 @@
-import type { Sentence } from '../../kernel/describe';
-import type { CardGroup } from '../../kernel/start-board';
+import type { CardGroup } from '../../contract/start-board';
+import type { Sentence } from '../../kernel/sentence';
 import { shortFound } from '../../scenario/problem';
 import { isMark } from '../../text/rows/server-marks';
 import { readRows, type TypedLine, type TypedRow, type TypedRows } from '../../text/typed-rows';

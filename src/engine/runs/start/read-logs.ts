@@ -1,5 +1,5 @@
-import type { Sentence } from '../../kernel/describe';
-import type { Headings, LogSyntax, ReadLogs, TypedLog } from '../../kernel/start-board';
+import type { Headings, LogSyntax, ReadLogs, TypedLog } from '../../contract/start-board';
+import type { Sentence } from '../../kernel/sentence';
 import { shortFound } from '../../scenario/problem';
 import { wordsIn } from '../../text/rows/entries';
 

@@ -1,7 +1,8 @@
-import type { Sentence } from '../../kernel/describe';
-import { commonKeys, expectedSentence, type Problem } from '../../kernel/dialect';
+import { commonKeys, expectedSentence } from '../../contract/dialect';
+import type { CardTexts, ReadLog, TypedCard, WrittenStart } from '../../contract/start-board';
 import type { ProtocolTypes } from '../../kernel/protocol';
-import type { CardTexts, ReadLog, TypedCard, WrittenStart } from '../../kernel/start-board';
+import type { Problem } from '../../kernel/read-result';
+import type { Sentence } from '../../kernel/sentence';
 import type { Setup } from '../../kernel/world';
 import type { Parts } from '../../scenario/parts';
 import { readParts } from '../../scenario/script';

@@ -1,4 +1,4 @@
-import type { Sentence } from '../../kernel/describe';
+import type { Sentence } from '../../kernel/sentence';
 import { crc32Sum } from '../../trace-formats/crc32';
 import { fromBase64Url, toBase64Url } from '../base64url';
 

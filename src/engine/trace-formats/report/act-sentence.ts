@@ -1,9 +1,9 @@
 import type { Act } from '../../kernel/act';
-import type { Sentence } from '../../kernel/describe';
 import type { ProcessId, StepIndex } from '../../kernel/ids';
 import { inFlight } from '../../kernel/intervene';
 import type { Facts, ProtocolTypes } from '../../kernel/protocol';
 import { worldAt } from '../../kernel/run';
+import type { Sentence } from '../../kernel/sentence';
 import { nameIn, processOf, sidesOf } from '../../kernel/world';
 import { messageLabel } from '../../story/message-label';
 import { requestLabel } from '../../story/request-label';

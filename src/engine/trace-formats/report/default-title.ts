@@ -1,5 +1,5 @@
-import type { Sentence } from '../../kernel/describe';
 import { rewind } from '../../kernel/run';
+import type { Sentence } from '../../kernel/sentence';
 import { toArray } from '../../kernel/vector';
 import { type Telling, tell } from '../../story/telling';
 import type { StepRange } from '../step-range';

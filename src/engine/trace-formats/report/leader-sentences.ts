@@ -1,7 +1,7 @@
-import type { Sentence } from '../../kernel/describe';
+import type { LogEntry, LogRow } from '../../contract/story';
 import type { ProcessId } from '../../kernel/ids';
 import { worldAt } from '../../kernel/run';
-import type { LogEntry, LogRow } from '../../kernel/story';
+import type { Sentence } from '../../kernel/sentence';
 import { last } from '../../kernel/vector';
 import { nameIn } from '../../kernel/world';
 import type { StepRange } from '../step-range';

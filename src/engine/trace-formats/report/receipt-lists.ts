@@ -1,4 +1,4 @@
-import type { Receipt } from '../../kernel/receipt';
+import type { Receipt } from '../../contract/receipt';
 import { rewind, stepAt } from '../../kernel/run';
 import { at, slice } from '../../kernel/vector';
 import { nameIn } from '../../kernel/world';

@@ -1,5 +1,5 @@
+import type { ProtocolEntry } from '../../contract/entry';
 import type { Translate } from '../../i18n/translator';
-import type { ProtocolEntry } from '../../kernel/entry';
 import type { AnyTrace } from '../../runs/any-trace';
 
 /** A run, and the language of its reader. */

@@ -1,5 +1,5 @@
+import { isToken, type LogEntry, type LogRow, type Logs, type Place } from '../../contract/story';
 import type { Translate } from '../../i18n/translator';
-import { isToken, type LogEntry, type LogRow, type Logs, type Place } from '../../kernel/story';
 import { nameIn } from '../../kernel/world';
 import type { AnyWorld } from '../../runs/any-trace';
 import { describePart } from '../../story/describe-disk';

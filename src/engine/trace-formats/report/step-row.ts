@@ -1,4 +1,4 @@
-import type { StepAccount } from '../../kernel/annotator';
+import type { StepAccount } from '../../contract/annotator';
 import type { Instant, ProcessId, StepIndex } from '../../kernel/ids';
 import { oncePer } from '../../kernel/once-per';
 import type { ProcessEvent, ProtocolTypes } from '../../kernel/protocol';

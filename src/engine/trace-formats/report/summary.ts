@@ -1,8 +1,8 @@
+import type { Claim } from '../../contract/story';
 import type { Act } from '../../kernel/act';
-import type { Sentence } from '../../kernel/describe';
 import type { StepIndex } from '../../kernel/ids';
 import type { ProtocolTypes } from '../../kernel/protocol';
-import type { Claim } from '../../kernel/story';
+import type { Sentence } from '../../kernel/sentence';
 import { at, lowerBound, slice, toArray, type Vector } from '../../kernel/vector';
 import { type KeyScene, keyScenes, keySentencesOf, restingScene } from '../../story/key-scenes';
 import { isNote } from '../../story/notes';

@@ -2,6 +2,7 @@ import { type JSX, type PropsWithChildren, type ReactNode, useMemo, useState } f
 import type { Finding, Question } from '../../../engine/checker/check';
 import { growthForSlowWrites } from '../../../engine/checker/disk-search';
 import type { Progress } from '../../../engine/checker/search';
+import type { Bounds } from '../../../engine/contract/model';
 import {
   askSentence,
   checkedSentences,
@@ -32,7 +33,6 @@ import {
 import type { Row } from '../../../engine/findings/written-run';
 import { useWords } from '../../../engine/i18n/use-words';
 import { failedCall, failureSentence } from '../../../engine/kernel/code';
-import type { Bounds } from '../../../engine/kernel/model';
 import { Action, Link } from './actions';
 import { BatchNote } from './batch-note';
 import type { Checker } from './checker-ports';

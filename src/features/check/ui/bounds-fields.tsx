@@ -1,4 +1,5 @@
 import { type JSX, useMemo, useState } from 'react';
+import type { Bounds } from '../../../engine/contract/model';
 import {
   beginSentence,
   earlySentences,
@@ -16,7 +17,6 @@ import { preparedIn, sizePhrase } from '../../../engine/findings/row-words';
 import { protocolName, variantText } from '../../../engine/findings/words';
 import { actSentences } from '../../../engine/findings/written-run';
 import { useWords } from '../../../engine/i18n/use-words';
-import type { Bounds } from '../../../engine/kernel/model';
 import { usePresenting } from '../../../state/page/talk/presenting';
 import { Button, Check, Field, Select } from '../../../ui/controls';
 import { useMeasures } from '../../../ui/layout/measures';

@@ -1,5 +1,5 @@
+import type { Model } from '../../../engine/contract/model';
 import type { StartJob } from '../../../engine/findings/job';
-import type { Model } from '../../../engine/kernel/model';
 import type { Workshop } from '../../../state/page/compare/second-run';
 
 /** What the views of the checker need from the app. */

@@ -1,7 +1,7 @@
 import { type FormEvent, type JSX, useState } from 'react';
+import type { Wanted } from '../../../engine/contract/reach';
 import { type GoalContext, goalForms, readWanted } from '../../../engine/findings/read-wanted';
 import { useWords } from '../../../engine/i18n/use-words';
-import type { Wanted } from '../../../engine/kernel/reach';
 import { Button, Field, Input } from '../../../ui/controls';
 import './goal-field.css';
 

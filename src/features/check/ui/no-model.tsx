@@ -1,8 +1,8 @@
 import type { JSX } from 'react';
+import type { ProtocolEntry } from '../../../engine/contract/entry';
 import { subjectOf } from '../../../engine/findings/plan';
 import { protocolName } from '../../../engine/findings/words';
 import { useWords } from '../../../engine/i18n/use-words';
-import type { ProtocolEntry } from '../../../engine/kernel/entry';
 import type { RuleId } from '../../../engine/kernel/protocol';
 import { openWithPartner } from '../../../state/page/compare/put-beside';
 import { usePage, usePageStore } from '../../../state/page/use-page';

@@ -1,7 +1,7 @@
 import type { JSX } from 'react';
+import type { ProtocolEntry } from '../../../engine/contract/entry';
 import { protocolName } from '../../../engine/findings/words';
 import { useWords } from '../../../engine/i18n/use-words';
-import type { ProtocolEntry } from '../../../engine/kernel/entry';
 import { Field, Select } from '../../../ui/controls';
 
 interface ProtocolChoiceProps {

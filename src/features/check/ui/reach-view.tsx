@@ -1,11 +1,11 @@
 import { type JSX, useMemo } from 'react';
 import { whyRefused } from '../../../engine/checker/why-refused';
+import { reachId, type Wanted } from '../../../engine/contract/reach';
 import type { Inquiry } from '../../../engine/findings/inquiry';
 import { planned, subjectOf } from '../../../engine/findings/plan';
 import { stoppedAtStart } from '../../../engine/findings/reach-plan';
 import { protocolName } from '../../../engine/findings/words';
 import { useWords } from '../../../engine/i18n/use-words';
-import { reachId, type Wanted } from '../../../engine/kernel/reach';
 import { firstCluster } from '../../../engine/runs/before-joins';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { checkDialogs, openInquiry } from '../../../state/page/checking';

@@ -1,6 +1,7 @@
 import { type JSX, useEffect, useMemo, useRef, useState } from 'react';
 import { createStore } from 'zustand/vanilla';
 import type { Question } from '../../../engine/checker/check';
+import type { ProtocolEntry } from '../../../engine/contract/entry';
 import type { Inquiry } from '../../../engine/findings/inquiry';
 import { glance, patience, type Report, type StartJob } from '../../../engine/findings/job';
 import { type Planned, planned, type Subject, subjectOf, whyNot } from '../../../engine/findings/plan';
@@ -8,7 +9,6 @@ import { givenText, harmText, linesOf, needsText, replayIn } from '../../../engi
 import type { RuleRow } from '../../../engine/findings/rule-rows';
 import { bugsText, dangerText, ownCheckText, ruleText } from '../../../engine/findings/words';
 import { useWords } from '../../../engine/i18n/use-words';
-import type { ProtocolEntry } from '../../../engine/kernel/entry';
 import type { RuleId } from '../../../engine/kernel/protocol';
 import { openInquiry } from '../../../state/page/checking';
 import { usePageStore } from '../../../state/page/use-page';

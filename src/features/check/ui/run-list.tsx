@@ -1,10 +1,10 @@
 import type { JSX } from 'react';
+import type { Cell, Place, StorySentence, Token } from '../../../engine/contract/story';
 import type { Row } from '../../../engine/findings/written-run';
 import type { Translate } from '../../../engine/i18n/translator';
 import { useWords } from '../../../engine/i18n/use-words';
-import type { Sentence } from '../../../engine/kernel/describe';
 import type { RuleId } from '../../../engine/kernel/protocol';
-import type { Cell, Place, StorySentence, Token } from '../../../engine/kernel/story';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import { statusOf } from '../../../engine/story/faces-in';
 import { cardClass } from '../../../ui/stage/card';
 import { entryOf } from '../../../ui/stage/card-disk';

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { ProtocolEntry } from '../../../engine/kernel/entry';
+import type { ProtocolEntry } from '../../../engine/contract/entry';
 import { runLimits } from '../../../engine/kernel/limits';
 import type { Stretch } from '../../../engine/lessons/staging';
 import type { AnyTrace } from '../../../engine/runs/any-trace';

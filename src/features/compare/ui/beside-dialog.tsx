@@ -1,6 +1,6 @@
 import { type FormEvent, type JSX, useState } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
-import type { Sentence } from '../../../engine/kernel/describe';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import type { LessonHead } from '../../../engine/lessons/lesson';
 import type { CommandProblem } from '../../../engine/runs/notice';
 import { besideOf } from '../../../engine/runs/opening';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { entries } from '../../../cli/entries';
+import type { Place } from '../../../engine/contract/story';
 import { createTranslator } from '../../../engine/i18n/translator';
 import { instant, processId } from '../../../engine/kernel/ids';
-import type { Place } from '../../../engine/kernel/story';
 import { at } from '../../../engine/kernel/vector';
 import { commandsAfter } from '../../../engine/runs/command-text';
 import { placeAt } from '../../../engine/runs/place-at';

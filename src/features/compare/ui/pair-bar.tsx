@@ -1,9 +1,9 @@
 import { Fragment, type JSX } from 'react';
+import { isDown, type Place } from '../../../engine/contract/story';
 import { messageAct } from '../../../engine/findings/message-act';
 import type { Translate } from '../../../engine/i18n/translator';
 import { useWords } from '../../../engine/i18n/use-words';
-import type { Sentence } from '../../../engine/kernel/describe';
-import { isDown, type Place } from '../../../engine/kernel/story';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import { isAboutBoth } from '../../../engine/runs/opening';
 import { currentTrace } from '../../../engine/runs/selectors';
 import type { Two } from '../../../engine/runs/two-runs';

@@ -1,7 +1,7 @@
 import type { JSX } from 'react';
+import type { Cell } from '../../../engine/contract/story';
 import { rulesText } from '../../../engine/findings/check-words';
 import { useWords } from '../../../engine/i18n/use-words';
-import type { Cell } from '../../../engine/kernel/story';
 import { currentTrace, worldAtPlayhead } from '../../../engine/runs/selectors';
 import { protocolNameIn } from '../../../engine/story/protocol-name';
 import type { Pair } from '../../../state/page/compare/pair';

@@ -1,6 +1,6 @@
 import { type JSX, useEffect, useMemo, useState } from 'react';
-import type { Sentence } from '../../../engine/kernel/describe';
-import { type Answers, fieldKey } from '../../../engine/kernel/setup-form';
+import { type Answers, fieldKey } from '../../../engine/contract/setup-form';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import { areAkin } from '../../../engine/runs/opening';
 import type { Registry, ScenarioSource } from '../../../engine/runs/registry';
 import { type BuildOffer, expectedOf } from '../../../engine/runs/start/cluster-draft';

@@ -1,6 +1,6 @@
+import type { Tally } from '../../../engine/contract/story';
 import type { ProcessId } from '../../../engine/kernel/ids';
 import { actorOf, arrivalIn, worldAt } from '../../../engine/kernel/run';
-import type { Tally } from '../../../engine/kernel/story';
 import { at } from '../../../engine/kernel/vector';
 import { currentTrace, worldAtPlayhead } from '../../../engine/runs/selectors';
 import type { PlayerState } from '../../../state/player/contract';

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
-import type { Sentence } from '../../../engine/kernel/describe';
 import type { Instant } from '../../../engine/kernel/ids';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import { commandsAfter } from '../../../engine/runs/command-text';
 import { areAkin, isAboutBoth } from '../../../engine/runs/opening';
 import { currentTrace } from '../../../engine/runs/selectors';

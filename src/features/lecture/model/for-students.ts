@@ -1,4 +1,4 @@
-import type { Sentence } from '../../../engine/kernel/describe';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import { importLesson } from '../../../engine/lessons/decks/import-lesson';
 import { isEmbedded } from '../../../engine/lessons/pictures';
 import { excerpt } from '../../../engine/lessons/reading';

@@ -1,7 +1,7 @@
 import { type CSSProperties, type JSX, useRef, useState } from 'react';
+import type { ProtocolEntry } from '../../../engine/contract/entry';
 import { sampleHistory } from '../../../engine/histories/write-history';
 import { useWords } from '../../../engine/i18n/use-words';
-import type { ProtocolEntry } from '../../../engine/kernel/entry';
 import { instant } from '../../../engine/kernel/ids';
 import { type PerformedStop, takesHistory } from '../../../engine/lessons/perform-lesson';
 import { stretchOf } from '../../../engine/lessons/position';

@@ -1,4 +1,4 @@
-import type { Sentence } from '../../../engine/kernel/describe';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import { namesVersion, pdfIn } from '../../../engine/lessons/file-head';
 import {
   isOtherZip,

@@ -1,7 +1,7 @@
 import { type JSX, useEffect, useEffectEvent, useState } from 'react';
 import { useStore } from 'zustand';
 import { useWords } from '../../../engine/i18n/use-words';
-import type { Sentence } from '../../../engine/kernel/describe';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import { importLesson } from '../../../engine/lessons/decks/import-lesson';
 import { inLanguage } from '../../../engine/lessons/lesson-text';
 import { picturesIn } from '../../../engine/lessons/pictures';

@@ -1,6 +1,6 @@
 import { type JSX, useEffect, useRef, useState } from 'react';
+import { sourceOf } from '../../../engine/contract/exam';
 import { useWords } from '../../../engine/i18n/use-words';
-import { sourceOf } from '../../../engine/kernel/exam';
 import { currentTrace } from '../../../engine/runs/selectors';
 import type { Workshop } from '../../../state/page/compare/second-run';
 import { usePage } from '../../../state/page/use-page';

@@ -1,5 +1,5 @@
-import type { ProtocolEntry } from '../../../engine/kernel/entry';
-import type { Exam, WritableRule } from '../../../engine/kernel/exam';
+import type { ProtocolEntry } from '../../../engine/contract/entry';
+import type { Exam, WritableRule } from '../../../engine/contract/exam';
 
 /** A rule to write, with its protocol. */
 export interface Task {

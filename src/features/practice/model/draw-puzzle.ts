@@ -1,6 +1,6 @@
+import { diceFor, type Puzzle, type PuzzleMaker } from '../../../engine/contract/puzzle';
 import { drawHistory } from '../../../engine/histories/draw-history';
 import { ownValue } from '../../../engine/kernel/own-value';
-import { diceFor, type Puzzle, type PuzzleMaker } from '../../../engine/kernel/puzzle';
 import type { Course } from '../../../engine/questions/course';
 import { fail, succeed, type Tried } from '../../../engine/questions/mistake';
 import type { Line } from '../../../engine/questions/study-file';

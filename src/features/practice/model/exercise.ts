@@ -1,9 +1,9 @@
-import type { Sentence } from '../../../engine/kernel/describe';
-import type { ProtocolEntry } from '../../../engine/kernel/entry';
+import type { ProtocolEntry } from '../../../engine/contract/entry';
+import type { Figure } from '../../../engine/contract/puzzle';
+import type { SheetView } from '../../../engine/contract/sheet-names';
+import type { Token } from '../../../engine/contract/story';
 import { ownValue } from '../../../engine/kernel/own-value';
-import type { Figure } from '../../../engine/kernel/puzzle';
-import type { SheetView } from '../../../engine/kernel/sheet-names';
-import type { Token } from '../../../engine/kernel/story';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import type { FigureTable } from '../../../engine/questions/figure-plan';
 import type { StepCount } from '../../../engine/questions/limits';
 import type { Tried } from '../../../engine/questions/mistake';

@@ -1,4 +1,4 @@
-import type { Sentence } from '../../../engine/kernel/describe';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import { isOverLimit, newStepCount, type StepCount, studyLimits } from '../../../engine/questions/limits';
 import { succeed, type Tried, tryEach } from '../../../engine/questions/mistake';
 import { lastUnnamedRevision } from '../../../engine/trace-formats/version';

@@ -1,8 +1,8 @@
+import type { Claim } from '../../../engine/contract/story';
 import { isShipped } from '../../../engine/kernel/code';
-import type { Sentence } from '../../../engine/kernel/describe';
 import type { ProcessId } from '../../../engine/kernel/ids';
 import { rewind, worldAfter } from '../../../engine/kernel/run';
-import type { Claim } from '../../../engine/kernel/story';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import { at, slice } from '../../../engine/kernel/vector';
 import { nameIn } from '../../../engine/kernel/world';
 import type { AnyTrace } from '../../../engine/runs/any-trace';

@@ -1,7 +1,8 @@
-import type { Explainer, Sentence } from '../../../engine/kernel/describe';
-import type { ProtocolEntry } from '../../../engine/kernel/entry';
+import type { Explainer } from '../../../engine/contract/describe';
+import type { ProtocolEntry } from '../../../engine/contract/entry';
 import type { ProcessId } from '../../../engine/kernel/ids';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import { last } from '../../../engine/kernel/vector';
 import { isRunning, nameIn } from '../../../engine/kernel/world';
 import { shuffled } from '../../../engine/questions/values';

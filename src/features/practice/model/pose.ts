@@ -1,5 +1,5 @@
-import type { ProtocolEntry } from '../../../engine/kernel/entry';
-import type { Puzzle } from '../../../engine/kernel/puzzle';
+import type { ProtocolEntry } from '../../../engine/contract/entry';
+import type { Puzzle } from '../../../engine/contract/puzzle';
 import { between, seeded } from '../../../engine/kernel/random';
 import { currentRevision } from '../../../engine/kernel/revision';
 import { rewind } from '../../../engine/kernel/run';

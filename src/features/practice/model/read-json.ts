@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { Sentence } from '../../../engine/kernel/describe';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import { properJson } from '../../../engine/text/typed-json';
 import { placeIn, scanJson } from '../../../engine/trace-formats/scan-json';
 

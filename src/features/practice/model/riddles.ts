@@ -1,7 +1,8 @@
-import type { Sentence, Subject } from '../../../engine/kernel/describe';
-import type { ProtocolEntry } from '../../../engine/kernel/entry';
+import type { Subject } from '../../../engine/contract/describe';
+import type { ProtocolEntry } from '../../../engine/contract/entry';
+import type { Cell, Place } from '../../../engine/contract/story';
 import type { ProcessId } from '../../../engine/kernel/ids';
-import type { Cell, Place } from '../../../engine/kernel/story';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import { at, slice } from '../../../engine/kernel/vector';
 import { nameIn, processOf } from '../../../engine/kernel/world';
 import { shuffled } from '../../../engine/questions/values';

@@ -1,7 +1,7 @@
+import type { ProtocolEntry } from '../../../engine/contract/entry';
+import { type Cell, isToken } from '../../../engine/contract/story';
 import { entries } from '../../../engine/kernel/agenda';
-import type { Sentence } from '../../../engine/kernel/describe';
-import type { ProtocolEntry } from '../../../engine/kernel/entry';
-import { type Cell, isToken } from '../../../engine/kernel/story';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import { isRunning, nameIn, positionOf, processOf, sidesOf } from '../../../engine/kernel/world';
 import type { AnyTrace } from '../../../engine/runs/any-trace';
 import { type Exercise, historyIn, type Speech, sentence, worded } from './exercise';

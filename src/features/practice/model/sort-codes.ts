@@ -1,4 +1,4 @@
-import type { Sentence } from '../../../engine/kernel/describe';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import { homeworkId, studentKey, type Titled } from './homework';
 import { codeMarker, type HandedIn, readCode } from './homework-code';
 import { compareIdentities, fitOf, fits, idKeysOf, nameFit } from './identity';

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { ProtocolEntry } from '../../../engine/kernel/entry';
+import type { ProtocolEntry } from '../../../engine/contract/entry';
 import { currentRevision } from '../../../engine/kernel/revision';
 import { fail, succeed, type Tried } from '../../../engine/questions/mistake';
 import type { Question } from '../../../engine/questions/question';

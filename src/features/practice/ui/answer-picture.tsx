@@ -1,5 +1,5 @@
 import type { JSX, ReactNode } from 'react';
-import type { SheetView } from '../../../engine/kernel/sheet-names';
+import type { SheetView } from '../../../engine/contract/sheet-names';
 import { sheetNameIn } from '../../../engine/story/named-view';
 import { usePlayer } from '../../../state/player/use-player';
 import { ViewPane } from '../../../ui/band/view-pane';

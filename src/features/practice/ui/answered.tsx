@@ -1,6 +1,6 @@
 import { type JSX, type ReactNode, useEffect, useMemo, useReducer } from 'react';
+import type { ProtocolEntry } from '../../../engine/contract/entry';
 import { useWords } from '../../../engine/i18n/use-words';
-import type { ProtocolEntry } from '../../../engine/kernel/entry';
 import { actorOf } from '../../../engine/kernel/run';
 import { last } from '../../../engine/kernel/vector';
 import type { AnyTrace } from '../../../engine/runs/any-trace';

@@ -1,7 +1,7 @@
 import type { CSSProperties } from 'react';
 import { type JSX, useEffect } from 'react';
+import type { ProtocolEntry } from '../../../engine/contract/entry';
 import { useWords } from '../../../engine/i18n/use-words';
-import type { ProtocolEntry } from '../../../engine/kernel/entry';
 import { at } from '../../../engine/kernel/vector';
 import { nameIn } from '../../../engine/kernel/world';
 import { worldAtPlayhead } from '../../../engine/runs/selectors';

@@ -1,4 +1,4 @@
-import type { Sentence } from '../../../engine/kernel/describe';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import { studyLimits } from '../../../engine/questions/limits';
 import { isEnsembleHtml } from '../../../engine/sharing/one-file/html-file';
 import { readBlob } from '../../../engine/text/read-blob';

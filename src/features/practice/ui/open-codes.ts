@@ -1,4 +1,4 @@
-import type { Sentence } from '../../../engine/kernel/describe';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import { assignmentInLink, linkKey } from '../model/assignment-link';
 import { homeworkKey } from '../model/desk';
 import { findCodes } from '../model/find-codes';

@@ -1,8 +1,8 @@
 import { type JSX, Suspense, use, useMemo, useState } from 'react';
 import { createPortal } from 'react-dom';
+import type { ProtocolEntry } from '../../../engine/contract/entry';
 import type { LanguageTag } from '../../../engine/i18n/languages';
 import { useWords } from '../../../engine/i18n/use-words';
-import type { ProtocolEntry } from '../../../engine/kernel/entry';
 import { oncePer } from '../../../engine/kernel/once-per';
 import { carrying } from '../../../engine/lessons/carrier';
 import { madeRunOf } from '../../../engine/runs/made-run';

@@ -1,8 +1,8 @@
 import { type JSX, useEffect, useState } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
-import type { Sentence } from '../../../engine/kernel/describe';
 import { stepIndex } from '../../../engine/kernel/ids';
 import { rewind } from '../../../engine/kernel/run';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import { firstPast } from '../../../engine/questions/probe';
 import type { AnyTrace } from '../../../engine/runs/any-trace';
 import { exactLines } from '../../../engine/runs/exact-lines';

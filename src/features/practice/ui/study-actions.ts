@@ -1,6 +1,6 @@
+import type { SheetView } from '../../../engine/contract/sheet-names';
 import { stepIndex } from '../../../engine/kernel/ids';
 import { rewind } from '../../../engine/kernel/run';
-import type { SheetView } from '../../../engine/kernel/sheet-names';
 import type { AnyTrace } from '../../../engine/runs/any-trace';
 import { foresee } from '../../../engine/runs/foresee';
 import { currentTrace } from '../../../engine/runs/selectors';

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { Sentence } from '../../../engine/kernel/describe';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import type { PageStore } from '../../../state/page/contract';
 import type { Memory } from '../../../state/page/memory';
 import type { Route, RouteTo } from '../../../state/page/route';

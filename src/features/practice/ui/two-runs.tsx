@@ -1,6 +1,6 @@
 import type { JSX } from 'react';
+import type { ProtocolEntry } from '../../../engine/contract/entry';
 import { useWords } from '../../../engine/i18n/use-words';
-import type { ProtocolEntry } from '../../../engine/kernel/entry';
 import { nameIn } from '../../../engine/kernel/world';
 import type { AnyTrace } from '../../../engine/runs/any-trace';
 import { worldAtPlayhead } from '../../../engine/runs/selectors';

@@ -1,5 +1,5 @@
 import { useEffect, useMemo } from 'react';
-import type { ProtocolEntry } from '../../../engine/kernel/entry';
+import type { ProtocolEntry } from '../../../engine/contract/entry';
 import { stepIndex } from '../../../engine/kernel/ids';
 import type { AnyTrace } from '../../../engine/runs/any-trace';
 import { endOf, instantOf, lastStep } from '../../../engine/runs/timeline';

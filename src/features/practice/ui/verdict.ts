@@ -1,4 +1,4 @@
-import type { Sentence } from '../../../engine/kernel/describe';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import { at, slice, toArray } from '../../../engine/kernel/vector';
 import { tell } from '../../../engine/story/telling';
 import { type Exercise, type Speech, type Wording, worded } from '../model/exercise';

@@ -1,5 +1,5 @@
 import { useEffect, useEffectEvent, useLayoutEffect } from 'react';
-import { isWhatIf } from '../../../engine/kernel/story';
+import { isWhatIf } from '../../../engine/contract/story';
 import { pairOf } from '../../../state/page/compare/pair';
 import type { PageStore } from '../../../state/page/contract';
 import { currentRun, isRunInFront } from '../../../state/page/current-run';

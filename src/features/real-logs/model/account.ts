@@ -1,5 +1,5 @@
-import type { Sentence } from '../../../engine/kernel/describe';
-import type { Claim, Proof, Token } from '../../../engine/kernel/story';
+import type { Claim, Proof, Token } from '../../../engine/contract/story';
+import type { Sentence } from '../../../engine/kernel/sentence';
 
 /** What a system concludes from its lines. It has ids, numbers and times, and no text of a log. */
 export interface Account {

@@ -1,5 +1,5 @@
-import type { Sentence } from '../../../engine/kernel/describe';
 import { groupBy } from '../../../engine/kernel/group-by';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import { type Account, becomes, known, type Moment, type Reign, type Said } from './account';
 import { type Level, levels, type Series } from './alarm-rules';
 import { dateAndTime } from './calendar';

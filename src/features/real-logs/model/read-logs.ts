@@ -1,4 +1,4 @@
-import type { Sentence } from '../../../engine/kernel/describe';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import type { Series } from './alarm-rules';
 import { type Clock, clocksOf } from './clocks';
 import { logOf } from './log';

@@ -1,5 +1,5 @@
-import type { Sentence } from '../../../engine/kernel/describe';
 import type { Facts } from '../../../engine/kernel/protocol';
+import type { Sentence } from '../../../engine/kernel/sentence';
 
 /** Makes the sentences of one catalogue. */
 export const sayerOf =

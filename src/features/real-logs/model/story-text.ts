@@ -1,4 +1,4 @@
-import type { Sentence } from '../../../engine/kernel/describe';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import { printableLine } from '../../../engine/text/printable';
 import type { Said } from './account';
 import { dateAndTime } from './calendar';

@@ -1,5 +1,5 @@
 import { createStore } from 'zustand/vanilla';
-import type { Sentence } from '../../../engine/kernel/describe';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import type { Report } from '../model/report';
 import { shared } from '../model/sentences';
 import type { Logs } from './log-files';

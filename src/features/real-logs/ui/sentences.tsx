@@ -1,6 +1,6 @@
 import { type JSX, type ReactNode, useState } from 'react';
+import type { Proof } from '../../../engine/contract/story';
 import { useWords } from '../../../engine/i18n/use-words';
-import type { Proof } from '../../../engine/kernel/story';
 import { printableLine } from '../../../engine/text/printable';
 import { ContestTable } from '../../../ui/caption/contest-table';
 import type { Said } from '../model/account';

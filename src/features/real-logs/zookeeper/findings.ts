@@ -1,6 +1,6 @@
+import type { Proof } from '../../../engine/contract/story';
 import { groupBy } from '../../../engine/kernel/group-by';
 import type { Facts } from '../../../engine/kernel/protocol';
-import type { Proof } from '../../../engine/kernel/story';
 import { type Finding, known, type Said } from '../model/account';
 import type { Series } from '../model/alarm-rules';
 import { distinct, linesOf } from '../model/log';

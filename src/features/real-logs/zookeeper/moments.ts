@@ -1,5 +1,5 @@
-import type { Contest } from '../../../engine/kernel/contest';
-import type { Token } from '../../../engine/kernel/story';
+import type { Contest } from '../../../engine/contract/contest';
+import type { Token } from '../../../engine/contract/story';
 import { becomes, type Disk, known, type Moment, type Said, type Server, tokenOf } from '../model/account';
 import { linesOf, reignAt } from '../model/log';
 import { shared } from '../model/sentences';

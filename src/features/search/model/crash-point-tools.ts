@@ -1,6 +1,6 @@
+import type { ProtocolEntry } from '../../../engine/contract/entry';
+import type { Tool } from '../../../engine/contract/search-hints';
 import type { Translate } from '../../../engine/i18n/translator';
-import type { ProtocolEntry } from '../../../engine/kernel/entry';
-import type { Tool } from '../../../engine/kernel/search-hints';
 import { loadCrashTable } from '../../../engine/runs/crash-points/list';
 import type { ScenarioSource } from '../../../engine/runs/registry';
 

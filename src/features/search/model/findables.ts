@@ -1,7 +1,7 @@
+import type { SearchHints, Tool } from '../../../engine/contract/search-hints';
 import { languages } from '../../../engine/i18n/languages';
 import { createTranslator } from '../../../engine/i18n/translator';
-import type { Sentence } from '../../../engine/kernel/describe';
-import type { SearchHints, Tool } from '../../../engine/kernel/search-hints';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import { lessonOf } from '../../../engine/lessons/contents';
 import { inLanguage } from '../../../engine/lessons/lesson-text';
 import { groupOf } from '../../../engine/runs/opening';

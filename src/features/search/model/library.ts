@@ -1,5 +1,5 @@
+import type { SearchHints, Tool } from '../../../engine/contract/search-hints';
 import type { Translate } from '../../../engine/i18n/translator';
-import type { SearchHints, Tool } from '../../../engine/kernel/search-hints';
 import type { Lesson } from '../../../engine/lessons/lesson';
 import type { Background } from '../../../engine/questions/background';
 import type { Question } from '../../../engine/questions/question';

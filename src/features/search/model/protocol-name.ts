@@ -1,5 +1,5 @@
+import type { ProtocolEntry } from '../../../engine/contract/entry';
 import type { Translate } from '../../../engine/i18n/translator';
-import type { ProtocolEntry } from '../../../engine/kernel/entry';
 import { entryNamed } from '../../../engine/scenario/entry-named';
 
 /** A question about ZooKeeper is also about ZooKeeper with clients. So an extension goes by the name of the protocol that it extends. */

@@ -1,8 +1,8 @@
+import type { ProtocolEntry } from '../../../engine/contract/entry';
+import type { Model } from '../../../engine/contract/model';
+import type { Tool } from '../../../engine/contract/search-hints';
 import { checkAddress, checkDialogs, goalDialog } from '../../../engine/findings/check-dialogs';
 import { bugName, ruleRows } from '../../../engine/findings/rule-rows';
-import type { ProtocolEntry } from '../../../engine/kernel/entry';
-import type { Model } from '../../../engine/kernel/model';
-import type { Tool } from '../../../engine/kernel/search-hints';
 import phrases from './synonyms/tools.json' with { type: 'json' };
 
 export const costsId = 'overview-costs';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Explainer, Question } from '../../../engine/kernel/describe';
+import type { Explainer, Question } from '../../../engine/contract/describe';
 import { instant, processId } from '../../../engine/kernel/ids';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
 import { worldAtPlayhead } from '../../../engine/runs/selectors';

@@ -1,8 +1,8 @@
 import { type JSX, useEffect } from 'react';
+import type { Explainer, Finding, Question } from '../../../engine/contract/describe';
+import type { Tally } from '../../../engine/contract/story';
 import { useWords } from '../../../engine/i18n/use-words';
-import type { Explainer, Finding, Question } from '../../../engine/kernel/describe';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
-import type { Tally } from '../../../engine/kernel/story';
 import { currentTrace, worldAtPlayhead } from '../../../engine/runs/selectors';
 import { usePageStore } from '../../../state/page/use-page';
 import { usePlayer } from '../../../state/player/use-player';

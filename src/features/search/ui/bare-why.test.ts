@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Question } from '../../../engine/kernel/describe';
+import type { Question } from '../../../engine/contract/describe';
 import { aboutThis } from './run-questions';
 
 const plain = (text: string) => ({ id: 'story.plain', values: { text } });

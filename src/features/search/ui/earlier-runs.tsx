@@ -1,6 +1,6 @@
 import { type JSX, useState } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
-import type { Sentence } from '../../../engine/kernel/describe';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import { playRoute } from '../../../state/page/route';
 import { useNavigate, usePage } from '../../../state/page/use-page';
 import { Button, Input, Notice } from '../../../ui/controls';

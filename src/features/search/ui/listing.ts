@@ -1,4 +1,4 @@
-import type { Tool } from '../../../engine/kernel/search-hints';
+import type { Tool } from '../../../engine/contract/search-hints';
 import type { Strip } from '../../../ui/views/time/strip';
 
 /** The shipped runs and tools as a list shows them, in one language. The build makes it, so a list needs no protocol. */

@@ -1,4 +1,4 @@
-import type { SheetName } from '../../../engine/kernel/sheet-names';
+import type { SheetName } from '../../../engine/contract/sheet-names';
 import { isViewName, type ViewName } from '../../../engine/story/view-facts';
 import { chooseSheet } from '../../../state/page/chosen-sheet';
 import { chooseView } from '../../../state/page/chosen-view';

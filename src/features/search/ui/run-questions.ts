@@ -1,10 +1,11 @@
 import { useMemo } from 'react';
+import type { Explainer, Portrait, Question, Subject } from '../../../engine/contract/describe';
+import { type Claim, isWhatIf, type Tally } from '../../../engine/contract/story';
 import type { Translate } from '../../../engine/i18n/translator';
 import { useWords } from '../../../engine/i18n/use-words';
-import type { Explainer, Portrait, Question, Sentence, Subject } from '../../../engine/kernel/describe';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
 import { isSave, stepAt } from '../../../engine/kernel/run';
-import { type Claim, isWhatIf, type Tally } from '../../../engine/kernel/story';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import { at, toArray } from '../../../engine/kernel/vector';
 import { hasCutLink } from '../../../engine/kernel/world';
 import type { AnyTrace, AnyWorld } from '../../../engine/runs/any-trace';

@@ -1,5 +1,5 @@
 import { type KeyboardEvent, useEffect, useLayoutEffect, useMemo, useState } from 'react';
-import type { Question } from '../../../engine/kernel/describe';
+import type { Question } from '../../../engine/contract/describe';
 import { isDeed, isMistaken } from '../../../engine/runs/command-line';
 import { currentTrace } from '../../../engine/runs/selectors';
 import type { Said } from '../../../engine/story/said';

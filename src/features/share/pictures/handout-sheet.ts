@@ -1,8 +1,8 @@
 import { createElement } from 'react';
+import type { Cell, Claim, Tally } from '../../../engine/contract/story';
 import type { LanguageTag } from '../../../engine/i18n/languages';
-import type { Sentence } from '../../../engine/kernel/describe';
 import { type Instant, stepIndex } from '../../../engine/kernel/ids';
-import type { Cell, Claim, Tally } from '../../../engine/kernel/story';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import type { AnyWorld } from '../../../engine/runs/any-trace';
 import { worldOf } from '../../../engine/runs/selectors';
 import { protocolNameIn } from '../../../engine/story/protocol-name';

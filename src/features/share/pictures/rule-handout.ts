@@ -1,8 +1,8 @@
 import { createElement } from 'react';
+import type { Claim } from '../../../engine/contract/story';
 import { rulesText } from '../../../engine/findings/check-words';
 import { ownCheckText, remarkText } from '../../../engine/findings/words';
 import type { Instant } from '../../../engine/kernel/ids';
-import type { Claim } from '../../../engine/kernel/story';
 import { placeAt } from '../../../engine/runs/place-at';
 import { currentTrace, worldAtPlayhead } from '../../../engine/runs/selectors';
 import type { Moment } from '../../../engine/runs/two-runs';

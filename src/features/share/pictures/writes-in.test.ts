@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Cell } from '../../../engine/kernel/story';
+import type { Cell } from '../../../engine/contract/story';
 import { writesIn } from './writes-in';
 
 const cell = (slot: number, label: string, writes: string): Cell => ({

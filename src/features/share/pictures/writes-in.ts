@@ -1,4 +1,4 @@
-import type { Cell } from '../../../engine/kernel/story';
+import type { Cell } from '../../../engine/contract/story';
 
 /**
  * Explains the labels of the cells: `1.1 (/a)`. Leaves out what the setup wrote, because nobody chose those names.

@@ -1,6 +1,6 @@
 import { type JSX, useEffect, useState } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
-import type { Sentence } from '../../../engine/kernel/describe';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import type { Refused } from '../../../engine/sharing/one-file/content';
 import { writeHtmlFile } from '../../../engine/sharing/one-file/html-file';
 import { Button, Notice } from '../../../ui/controls';

@@ -1,4 +1,4 @@
-import type { Sentence } from '../../../engine/kernel/describe';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import type { Content, Refused } from '../../../engine/sharing/one-file/content';
 import type { Route } from '../../../state/page/route';
 

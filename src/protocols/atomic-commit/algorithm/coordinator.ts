@@ -1,4 +1,4 @@
-import type { Value } from '../../../engine/kernel/algorithm';
+import type { Value } from '../../../engine/contract/algorithm';
 import { callsIn } from '../../../engine/kernel/code';
 import type { Setup } from '../../../engine/kernel/world';
 import {

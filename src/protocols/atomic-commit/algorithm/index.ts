@@ -1,4 +1,4 @@
-import { algorithmOf, type Value } from '../../../engine/kernel/algorithm';
+import { algorithmOf, type Value } from '../../../engine/contract/algorithm';
 import { nameIn, type Setup } from '../../../engine/kernel/world';
 import type { TextFiles, Texts } from '../../package';
 import { effectsOf, namesOf, none } from '../../shared/algorithm';

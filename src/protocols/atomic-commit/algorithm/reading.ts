@@ -1,6 +1,6 @@
-import type { Handler, Handling, Line, Outcome } from '../../../engine/kernel/algorithm';
-import type { Sentence } from '../../../engine/kernel/describe';
+import type { Handler, Handling, Line, Outcome } from '../../../engine/contract/algorithm';
 import type { Facts } from '../../../engine/kernel/protocol';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import { nameIn, type Setup } from '../../../engine/kernel/world';
 import { asks, deciding, did, factsOf, namesOf } from '../../shared/algorithm';
 import type { MessageType } from '../model/messages';

@@ -1,5 +1,5 @@
+import { type Model, modelOf, type Plan, type Stake } from '../../../engine/contract/model';
 import { processId } from '../../../engine/kernel/ids';
-import { type Model, modelOf, type Plan, type Stake } from '../../../engine/kernel/model';
 import { toArray } from '../../../engine/kernel/vector';
 import { isRunning, nameIn, type World } from '../../../engine/kernel/world';
 import { withRules } from '../../shared/with-rules';

@@ -1,4 +1,4 @@
-import type { Case, Draw } from '../../../engine/kernel/exam';
+import type { Case, Draw } from '../../../engine/contract/exam';
 import { clusterSize, nearbyNumbers, oneOf } from '../../shared/draws';
 
 /** The coordinator stops counting at the first No, at the last Yes, and at its timeout. */

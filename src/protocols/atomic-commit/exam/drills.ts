@@ -1,4 +1,4 @@
-import type { Exam } from '../../../engine/kernel/exam';
+import type { Exam } from '../../../engine/contract/exam';
 
 export const twoPhaseDrills: Exam['drills'] = {
   calm: {

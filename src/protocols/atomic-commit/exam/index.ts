@@ -1,4 +1,4 @@
-import { type Exam, examOf } from '../../../engine/kernel/exam';
+import { type Exam, examOf } from '../../../engine/contract/exam';
 import { trial } from '../../shared/exam';
 import { threePhase, twoPhase } from '../check';
 import { threePhaseDrills, twoPhaseDrills } from './drills';

@@ -1,4 +1,4 @@
-import type { Annotator, LaneMark, StepContext } from '../../../engine/kernel/annotator';
+import type { Annotator, LaneMark, StepContext } from '../../../engine/contract/annotator';
 import type { Facts } from '../../../engine/kernel/protocol';
 import { actorOf, arrivalIn } from '../../../engine/kernel/run';
 import { timerOf } from '../../../engine/kernel/step-event';

@@ -1,4 +1,4 @@
-import type { CrashPhase, CrashTable, MemberState, Progress } from '../../../engine/kernel/crash-point';
+import type { CrashPhase, CrashTable, MemberState, Progress } from '../../../engine/contract/crash-point';
 import { processOf } from '../../../engine/kernel/world';
 import { reached, received, sentBy, sentTo } from '../../shared/crash-points/progress';
 import type { TransactionId } from '../model/messages';

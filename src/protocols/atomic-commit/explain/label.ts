@@ -1,4 +1,4 @@
-import type { MessageLabel } from '../../../engine/kernel/annotator';
+import type { MessageLabel } from '../../../engine/contract/annotator';
 import type { CommitMessage } from '../model/messages';
 
 /** The beginning of a label. A message in flight has room only for this. */

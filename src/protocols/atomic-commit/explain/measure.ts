@@ -1,4 +1,4 @@
-import type { WriteMeasure } from '../../../engine/kernel/write-measure';
+import type { WriteMeasure } from '../../../engine/contract/write-measure';
 import type { AtomicCommit } from '../model/state';
 
 /** Each participant needs the new balance on its disk, and the coordinator its decision. */

@@ -1,4 +1,4 @@
-import type { LogCell, MessageFigure, ProcessFigure } from '../../../engine/kernel/describe';
+import type { LogCell, MessageFigure, ProcessFigure } from '../../../engine/contract/describe';
 import type { Process, World } from '../../../engine/kernel/world';
 import { fieldsOf, figureOf, portraitOf, tag } from '../../shared/portrait';
 import type { CommitMessage, MessageType } from '../model/messages';

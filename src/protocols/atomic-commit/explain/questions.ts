@@ -1,4 +1,4 @@
-import type { Finding, Question, Subject } from '../../../engine/kernel/describe';
+import type { Finding, Question, Subject } from '../../../engine/contract/describe';
 import type { ProcessId, RequestId, StepIndex } from '../../../engine/kernel/ids';
 import type { Facts } from '../../../engine/kernel/protocol';
 import { actorOf, stepAt } from '../../../engine/kernel/run';

@@ -1,5 +1,5 @@
-import type { Dialect } from '../../../engine/kernel/dialect';
-import type { Reach } from '../../../engine/kernel/reach';
+import type { Dialect } from '../../../engine/contract/dialect';
+import type { Reach } from '../../../engine/contract/reach';
 import { withReach } from '../../shared/reach';
 import { threePhase, twoPhase } from '../check';
 import type { AtomicCommit } from '../model/state';

@@ -1,4 +1,4 @@
-import type { SearchHints, Tool } from '../../../engine/kernel/search-hints';
+import type { SearchHints, Tool } from '../../../engine/contract/search-hints';
 import { symptoms } from './symptoms';
 
 export const comparison: Tool = {

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { ProtocolEntry } from '../../../engine/kernel/entry';
+import type { ProtocolEntry } from '../../../engine/contract/entry';
 import type { Trace } from '../../../engine/kernel/trace';
 import { openScenario } from '../../../engine/runs/opening';
 import type { Registry, ScenarioSource } from '../../../engine/runs/registry';

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { questionFor, smallSetup } from '../../../engine/checker/question';
 import { finished, search } from '../../../engine/checker/search';
 import { spaceOf } from '../../../engine/checker/space';
-import type { Model } from '../../../engine/kernel/model';
+import type { Model } from '../../../engine/contract/model';
 import { repeat } from '../../../engine/kernel/run';
 import type { World } from '../../../engine/kernel/world';
 import { models } from '../check';

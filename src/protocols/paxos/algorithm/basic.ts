@@ -1,4 +1,4 @@
-import type { Algorithm, Handler, Handling, Line, Value } from '../../../engine/kernel/algorithm';
+import type { Algorithm, Handler, Handling, Line, Value } from '../../../engine/contract/algorithm';
 import type { Setup } from '../../../engine/kernel/world';
 import {
   arrival,

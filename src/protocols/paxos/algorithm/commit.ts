@@ -1,4 +1,4 @@
-import type { Algorithm, Handler, Handling, Outcome, Value } from '../../../engine/kernel/algorithm';
+import type { Algorithm, Handler, Handling, Outcome, Value } from '../../../engine/contract/algorithm';
 import { nameIn } from '../../../engine/kernel/world';
 import {
   asks,

@@ -1,4 +1,4 @@
-import type { Algorithm, Handler, Handling, Line, Value } from '../../../engine/kernel/algorithm';
+import type { Algorithm, Handler, Handling, Line, Value } from '../../../engine/contract/algorithm';
 import { asks, decidesIf, deciding, did, factsOf, fired, none, reached, sends, started } from '../../shared/algorithm';
 import { awaitsDisk, byRule, contextAfter, contextBefore, factText, isOn, tallyText } from '../../shared/line-values';
 import type { FastPaxos, Recovery } from '../model/fast/state';

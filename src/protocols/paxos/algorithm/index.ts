@@ -1,4 +1,4 @@
-import { algorithmOf } from '../../../engine/kernel/algorithm';
+import { algorithmOf } from '../../../engine/contract/algorithm';
 import type { TextFiles, Texts } from '../../package';
 import { basic } from './basic';
 import { commit } from './commit';

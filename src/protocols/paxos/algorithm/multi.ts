@@ -1,4 +1,4 @@
-import type { Algorithm, Handler, Handling, Line, Outcome, Value } from '../../../engine/kernel/algorithm';
+import type { Algorithm, Handler, Handling, Line, Outcome, Value } from '../../../engine/contract/algorithm';
 import { mapGet } from '../../../engine/kernel/persistent-map';
 import type { RuleId } from '../../../engine/kernel/protocol';
 import type { Setup } from '../../../engine/kernel/world';

@@ -1,4 +1,4 @@
-import type { Handler, Handling, Outcome, Value } from '../../../engine/kernel/algorithm';
+import type { Handler, Handling, Outcome, Value } from '../../../engine/contract/algorithm';
 import type { ProcessId } from '../../../engine/kernel/ids';
 import { effectsOf, namesOf, sends } from '../../shared/algorithm';
 import { awaitsDisk } from '../../shared/line-values';

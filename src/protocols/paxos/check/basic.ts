@@ -1,4 +1,4 @@
-import type { Model } from '../../../engine/kernel/model';
+import type { Model } from '../../../engine/contract/model';
 import { withRules } from '../../shared/with-rules';
 import { paxos } from '../model/protocol';
 import type { Paxos, PaxosSnapshot } from '../model/state';

@@ -1,4 +1,4 @@
-import type { Model, Stake } from '../../../engine/kernel/model';
+import type { Model, Stake } from '../../../engine/contract/model';
 import type { MessageEvent } from '../../../engine/kernel/protocol';
 import type { Trace } from '../../../engine/kernel/trace';
 import { toArray } from '../../../engine/kernel/vector';

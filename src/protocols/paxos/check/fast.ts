@@ -1,4 +1,4 @@
-import type { Model } from '../../../engine/kernel/model';
+import type { Model } from '../../../engine/contract/model';
 import type { MessageEvent } from '../../../engine/kernel/protocol';
 import { withRules } from '../../shared/with-rules';
 import { fastPaxos } from '../model/fast/protocol';

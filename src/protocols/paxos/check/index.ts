@@ -1,4 +1,4 @@
-import { modelOf } from '../../../engine/kernel/model';
+import { modelOf } from '../../../engine/contract/model';
 import { basicModel } from './basic';
 import { commitModel } from './commit';
 import { fastModel } from './fast';

@@ -1,4 +1,4 @@
-import type { Asked, Model, Stake } from '../../../engine/kernel/model';
+import type { Asked, Model, Stake } from '../../../engine/contract/model';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
 import { milestoneOf } from '../../../engine/kernel/run';
 import type { Trace } from '../../../engine/kernel/trace';

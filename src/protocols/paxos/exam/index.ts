@@ -1,4 +1,4 @@
-import { type Exam, examOf } from '../../../engine/kernel/exam';
+import { type Exam, examOf } from '../../../engine/contract/exam';
 import { trial } from '../../shared/exam';
 import { basicModel } from '../check/basic';
 import type { Paxos } from '../model/state';

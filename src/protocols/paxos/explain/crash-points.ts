@@ -1,4 +1,4 @@
-import type { CrashPhase, CrashTable, Progress } from '../../../engine/kernel/crash-point';
+import type { CrashPhase, CrashTable, Progress } from '../../../engine/contract/crash-point';
 import type { ProcessId } from '../../../engine/kernel/ids';
 import { at } from '../../../engine/kernel/vector';
 import { processOf } from '../../../engine/kernel/world';

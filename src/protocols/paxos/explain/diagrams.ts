@@ -1,4 +1,4 @@
-import type { Diagram } from '../../../engine/kernel/diagram';
+import type { Diagram } from '../../../engine/contract/diagram';
 import type { Setup } from '../../../engine/kernel/world';
 import { diagramOf, type Plan } from '../../shared/diagram';
 import type { AnyStateMachine } from '../../shared/machine/read-chart';

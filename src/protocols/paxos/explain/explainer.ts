@@ -1,6 +1,6 @@
-import type { Explainer, Finding, Portrait, Question } from '../../../engine/kernel/describe';
+import type { Explainer, Finding, Portrait, Question } from '../../../engine/contract/describe';
+import type { Story, Tally } from '../../../engine/contract/story';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
-import type { Story, Tally } from '../../../engine/kernel/story';
 import { nameIn, type Process, processOf, type World } from '../../../engine/kernel/world';
 import { brief, counted } from '../../shared/answer';
 import { otherwiseIn } from '../../shared/portrait';

@@ -1,5 +1,5 @@
+import type { Past } from '../../../engine/contract/story';
 import type { ProcessId } from '../../../engine/kernel/ids';
-import type { Past } from '../../../engine/kernel/story';
 import { slice } from '../../../engine/kernel/vector';
 import { isRunning, type Process } from '../../../engine/kernel/world';
 import { isQuorum, quorumsIn } from '../model/quorums';

@@ -1,6 +1,6 @@
+import type { Past } from '../../../engine/contract/story';
 import type { ProcessId } from '../../../engine/kernel/ids';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
-import type { Past } from '../../../engine/kernel/story';
 import { at, last } from '../../../engine/kernel/vector';
 import { nameIn, processOf, type World } from '../../../engine/kernel/world';
 import { unusual } from '../../shared/key-sentences';

@@ -1,5 +1,6 @@
-import type { MessageFigure, Sentence } from '../../../engine/kernel/describe';
+import type { MessageFigure } from '../../../engine/contract/describe';
 import type { Facts } from '../../../engine/kernel/protocol';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import type { Deed } from '../../shared/narration';
 import { textOf } from '../model/ballots';
 import type { Group } from '../model/is-enough';

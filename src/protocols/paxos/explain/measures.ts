@@ -1,4 +1,4 @@
-import type { WriteMeasure } from '../../../engine/kernel/write-measure';
+import type { WriteMeasure } from '../../../engine/contract/write-measure';
 import type { PaxosCommit } from '../model/commit/state';
 import type { FastPaxos } from '../model/fast/state';
 import type { MultiPaxos } from '../model/multi/state';

@@ -1,4 +1,4 @@
-import type { OwnTexts } from '../../../engine/kernel/describe';
+import type { OwnTexts } from '../../../engine/contract/describe';
 
 export const ownTexts: OwnTexts = {
   remarks: {

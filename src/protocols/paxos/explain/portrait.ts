@@ -1,4 +1,4 @@
-import type { ProcessFigure } from '../../../engine/kernel/describe';
+import type { ProcessFigure } from '../../../engine/contract/describe';
 import { fieldsOf, figureOf, portraitOf, tag } from '../../shared/portrait';
 import { textOf } from '../model/ballots';
 import type { Paxos } from '../model/state';

@@ -1,6 +1,6 @@
-import type { Dialect } from '../../../engine/kernel/dialect';
-import type { Bounds } from '../../../engine/kernel/model';
-import type { Needs, Reach, Wanted } from '../../../engine/kernel/reach';
+import type { Dialect } from '../../../engine/contract/dialect';
+import type { Bounds } from '../../../engine/contract/model';
+import type { Needs, Reach, Wanted } from '../../../engine/contract/reach';
 import type { Seen } from '../../../engine/kernel/referee';
 import type { Setup, World } from '../../../engine/kernel/world';
 import { about, highestIn, upTo, withReach } from '../../shared/reach';

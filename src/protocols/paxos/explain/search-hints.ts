@@ -1,4 +1,4 @@
-import type { SearchHints } from '../../../engine/kernel/search-hints';
+import type { SearchHints } from '../../../engine/contract/search-hints';
 import { symptoms } from './symptoms';
 
 export const searchHints: SearchHints = {

@@ -1,4 +1,4 @@
-import type { Resized, Sizing } from '../../../engine/kernel/sizing';
+import type { Resized, Sizing } from '../../../engine/contract/sizing';
 import { pickFields } from '../../shared/pick-fields';
 import type { PaxosCommit } from '../model/commit/state';
 import type { FastPaxos } from '../model/fast/state';

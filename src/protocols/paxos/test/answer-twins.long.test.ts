@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { expect, it } from 'vitest';
 import { explained, numbered } from '../../../../test/explained';
-import { booted } from '../../../engine/kernel/answers';
+import { booted } from '../../../engine/contract/answers';
 import { begin } from '../../../engine/kernel/run';
 import type { Setup } from '../../../engine/kernel/world';
 import { majoritiesOf, subsetsOf } from '../../shared/test/answers';

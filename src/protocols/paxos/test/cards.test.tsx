@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, it } from 'vitest';
+import { isToken } from '../../../engine/contract/story';
 import { instant } from '../../../engine/kernel/ids';
-import { isToken } from '../../../engine/kernel/story';
 import { toArray } from '../../../engine/kernel/vector';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { endOf } from '../../../engine/runs/timeline';

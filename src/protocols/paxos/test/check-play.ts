@@ -1,5 +1,5 @@
+import type { Claim } from '../../../engine/contract/story';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
-import type { Claim } from '../../../engine/kernel/story';
 import { restingScene } from '../../../engine/story/key-scenes';
 import { type PlayChecker, pastAt, repeatedHeadlines, untoldLosses } from '../../shared/test/play';
 import { story as commitStory } from '../explain/commit/story';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { entryOf } from '../../../engine/kernel/entry';
+import { entryOf } from '../../../engine/contract/entry';
 import type { AnyTrace } from '../../../engine/runs/any-trace';
 import { foresee } from '../../../engine/runs/foresee';
 import { paxosEntry } from '../entries';

@@ -1,4 +1,4 @@
-import type { Value } from '../../../engine/kernel/algorithm';
+import type { Value } from '../../../engine/contract/algorithm';
 import { asks, deciding, did, effectsOf, fired, reached, sends, started } from '../../shared/algorithm';
 import { grantsLeases } from '../model/lease';
 import {

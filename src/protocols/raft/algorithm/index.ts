@@ -1,6 +1,6 @@
-import type { Handling } from '../../../engine/kernel/algorithm';
-import { algorithmOf } from '../../../engine/kernel/algorithm';
-import type { Claim } from '../../../engine/kernel/story';
+import type { Handling } from '../../../engine/contract/algorithm';
+import { algorithmOf } from '../../../engine/contract/algorithm';
+import type { Claim } from '../../../engine/contract/story';
 import { nameIn } from '../../../engine/kernel/world';
 import type { TextFiles, Texts } from '../../package';
 import type { ClaimKind } from '../explain/story/kinds';

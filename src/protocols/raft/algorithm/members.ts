@@ -1,4 +1,4 @@
-import type { Outcome } from '../../../engine/kernel/algorithm';
+import type { Outcome } from '../../../engine/contract/algorithm';
 import type { Setup } from '../../../engine/kernel/world';
 import {
   asks,

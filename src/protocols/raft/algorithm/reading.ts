@@ -1,6 +1,6 @@
-import type { Handler, Handling, Line, Outcome, Value } from '../../../engine/kernel/algorithm';
-import type { Sentence } from '../../../engine/kernel/describe';
+import type { Handler, Handling, Line, Outcome, Value } from '../../../engine/contract/algorithm';
 import type { Facts } from '../../../engine/kernel/protocol';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import { countOf, sends } from '../../shared/algorithm';
 import { lastIndex, membersIn } from '../model/log';
 import type { RaftMessage } from '../model/messages';

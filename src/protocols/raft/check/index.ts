@@ -1,4 +1,4 @@
-import { type Model, modelOf } from '../../../engine/kernel/model';
+import { type Model, modelOf } from '../../../engine/contract/model';
 import { withRules } from '../../shared/with-rules';
 import { lastIndex } from '../model/log';
 import { raft } from '../model/protocol';

@@ -1,6 +1,6 @@
+import type { Asked, Goal, Model, Plan } from '../../../engine/contract/model';
 import { duration, processId } from '../../../engine/kernel/ids';
 import { inFlight } from '../../../engine/kernel/intervene';
-import type { Asked, Goal, Model, Plan } from '../../../engine/kernel/model';
 import { isRunning } from '../../../engine/kernel/world';
 import { goalsOf, isolate } from '../../shared/goals';
 import { isWrite } from '../model/commands';

@@ -1,4 +1,4 @@
-import type { Symmetry } from '../../../engine/kernel/model';
+import type { Symmetry } from '../../../engine/contract/model';
 import type { MessageEvent } from '../../../engine/kernel/protocol';
 import type { RaftMessage } from '../model/messages';
 import { holds } from '../model/rules';

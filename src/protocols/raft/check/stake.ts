@@ -1,4 +1,4 @@
-import type { Stake } from '../../../engine/kernel/model';
+import type { Stake } from '../../../engine/contract/model';
 import type { Trace } from '../../../engine/kernel/trace';
 import { at, toArray } from '../../../engine/kernel/vector';
 import { isRunning } from '../../../engine/kernel/world';

@@ -1,4 +1,4 @@
-import type { Case, Draw } from '../../../engine/kernel/exam';
+import type { Case, Draw } from '../../../engine/contract/exam';
 import { clusterSize, majorityOf, nearbyNumbers, oneOf, shuffled } from '../../shared/draws';
 import type { Position } from '../model/log';
 

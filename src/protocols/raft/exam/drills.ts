@@ -1,4 +1,4 @@
-import type { Exam } from '../../../engine/kernel/exam';
+import type { Exam } from '../../../engine/contract/exam';
 
 const alike = (disk: object): object => ({ S1: disk, S2: disk, S3: disk });
 

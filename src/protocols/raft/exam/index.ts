@@ -1,4 +1,4 @@
-import { type Exam, examOf } from '../../../engine/kernel/exam';
+import { type Exam, examOf } from '../../../engine/contract/exam';
 import { processId } from '../../../engine/kernel/ids';
 import { trial } from '../../shared/exam';
 import { model } from '../check';

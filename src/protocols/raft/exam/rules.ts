@@ -1,4 +1,4 @@
-import type { WritableRule } from '../../../engine/kernel/exam';
+import type { WritableRule } from '../../../engine/contract/exam';
 import * as written from '../model/written';
 import * as cases from './cases';
 

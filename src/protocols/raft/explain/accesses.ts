@@ -1,4 +1,4 @@
-import type { Access } from '../../../engine/kernel/access';
+import type { Access } from '../../../engine/contract/access';
 import type { Trace } from '../../../engine/kernel/trace';
 import { slice } from '../../../engine/kernel/vector';
 import { nameIn } from '../../../engine/kernel/world';

@@ -1,4 +1,4 @@
-import type { Annotator, LaneMark, StepContext } from '../../../engine/kernel/annotator';
+import type { Annotator, LaneMark, StepContext } from '../../../engine/contract/annotator';
 import type { ProcessId } from '../../../engine/kernel/ids';
 import type { Facts } from '../../../engine/kernel/protocol';
 import { messageOf, timerOf } from '../../../engine/kernel/step-event';

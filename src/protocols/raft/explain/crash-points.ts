@@ -1,4 +1,4 @@
-import type { CrashTable, Progress } from '../../../engine/kernel/crash-point';
+import type { CrashTable, Progress } from '../../../engine/contract/crash-point';
 import { processOf } from '../../../engine/kernel/world';
 import { logTable } from '../../shared/crash-points/log-table';
 import { isConfirmed } from '../../shared/crash-points/progress';

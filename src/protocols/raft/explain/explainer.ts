@@ -1,4 +1,4 @@
-import type { Explainer } from '../../../engine/kernel/describe';
+import type { Explainer } from '../../../engine/contract/describe';
 import { otherwiseIn } from '../../shared/portrait';
 import type { Raft } from '../model/state';
 import { portrait } from './portrait';

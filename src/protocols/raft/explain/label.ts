@@ -1,4 +1,4 @@
-import type { MessageLabel } from '../../../engine/kernel/annotator';
+import type { MessageLabel } from '../../../engine/contract/annotator';
 import type { Facts } from '../../../engine/kernel/protocol';
 import type { RaftMessage } from '../model/messages';
 

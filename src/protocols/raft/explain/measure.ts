@@ -1,4 +1,4 @@
-import type { WriteMeasure } from '../../../engine/kernel/write-measure';
+import type { WriteMeasure } from '../../../engine/contract/write-measure';
 import { lastIndex } from '../model/log';
 import type { Raft } from '../model/state';
 

@@ -1,5 +1,5 @@
+import type { LogCell, MessageFigure, ProcessFigure } from '../../../engine/contract/describe';
 import { unreachable } from '../../../engine/kernel/assert';
-import type { LogCell, MessageFigure, ProcessFigure } from '../../../engine/kernel/describe';
 import type { ProcessId } from '../../../engine/kernel/ids';
 import { mapEntries } from '../../../engine/kernel/persistent-map';
 import { nameIn, type Setup, type World } from '../../../engine/kernel/world';

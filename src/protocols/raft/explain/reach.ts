@@ -1,5 +1,5 @@
-import type { Bounds } from '../../../engine/kernel/model';
-import type { Needs, Wanted } from '../../../engine/kernel/reach';
+import type { Bounds } from '../../../engine/contract/model';
+import type { Needs, Wanted } from '../../../engine/contract/reach';
 import type { Seen } from '../../../engine/kernel/referee';
 import type { Setup } from '../../../engine/kernel/world';
 import { about, highestIn, upTo, withReach } from '../../shared/reach';

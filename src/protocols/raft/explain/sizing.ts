@@ -1,4 +1,4 @@
-import type { Sizing } from '../../../engine/kernel/sizing';
+import type { Sizing } from '../../../engine/contract/sizing';
 import { pickFields } from '../../shared/pick-fields';
 import type { Raft } from '../model/state';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { booted } from '../../../engine/kernel/answers';
+import { booted } from '../../../engine/contract/answers';
 import { begin } from '../../../engine/kernel/run';
 import { withActs } from '../../shared/steer';
 import { majoritiesOf } from '../../shared/test/answers';

@@ -1,6 +1,6 @@
+import type { Claim } from '../../../engine/contract/story';
 import type { Facts } from '../../../engine/kernel/protocol';
 import { worldAt } from '../../../engine/kernel/run';
-import type { Claim } from '../../../engine/kernel/story';
 import { toArray } from '../../../engine/kernel/vector';
 import { nameIn } from '../../../engine/kernel/world';
 import { restingScene } from '../../../engine/story/key-scenes';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { OriginStep } from '../../../engine/kernel/answers';
+import type { OriginStep } from '../../../engine/contract/answers';
 import type { Setup } from '../../../engine/kernel/world';
 import { answers } from '../explain/answers';
 import { append } from '../model/log';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { entryOf } from '../../../engine/contract/entry';
 import { createTranslator } from '../../../engine/i18n/translator';
-import { entryOf } from '../../../engine/kernel/entry';
 import type { Trace } from '../../../engine/kernel/trace';
 import { toArray } from '../../../engine/kernel/vector';
 import { isRunning } from '../../../engine/kernel/world';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { entryOf } from '../../../engine/kernel/entry';
+import { entryOf } from '../../../engine/contract/entry';
 import { reportText } from '../../../features/share/ui/export/report-fixture';
 import { playerOf, stillClock } from '../../../state/player/player-fixture';
 import { raftEntry } from '../entries';

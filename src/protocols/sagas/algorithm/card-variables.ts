@@ -1,4 +1,4 @@
-import type { Variables } from '../../../engine/kernel/algorithm';
+import type { Variables } from '../../../engine/contract/algorithm';
 import { last } from '../../../engine/kernel/vector';
 import { isRunning, type Process, type Setup } from '../../../engine/kernel/world';
 import { none } from '../../shared/algorithm';

@@ -5,7 +5,7 @@ import {
   type Handling,
   type Line,
   type Value,
-} from '../../../engine/kernel/algorithm';
+} from '../../../engine/contract/algorithm';
 import type { RuleId } from '../../../engine/kernel/protocol';
 import { last } from '../../../engine/kernel/vector';
 import type { Setup } from '../../../engine/kernel/world';

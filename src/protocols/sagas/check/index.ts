@@ -1,4 +1,4 @@
-import { type Model, modelOf } from '../../../engine/kernel/model';
+import { type Model, modelOf } from '../../../engine/contract/model';
 import { withRules } from '../../shared/with-rules';
 import { protocols } from '../model/protocol';
 import { orderService, type Pattern, type Shop } from '../model/state';

@@ -1,4 +1,4 @@
-import type { Cause } from '../../../engine/kernel/cause';
+import type { Cause } from '../../../engine/contract/cause';
 import { processOf, type Reached, type World } from '../../../engine/kernel/world';
 import type { Milestone, Shop } from '../model/state';
 import { say } from './situation';

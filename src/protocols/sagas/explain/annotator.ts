@@ -1,4 +1,4 @@
-import type { Annotator } from '../../../engine/kernel/annotator';
+import type { Annotator } from '../../../engine/contract/annotator';
 import { timerOf } from '../../../engine/kernel/step-event';
 import { annotatorOf } from '../../shared/annotator';
 import type { Shop } from '../model/state';

@@ -1,4 +1,4 @@
-import type { Buttons } from '../../../engine/kernel/buttons';
+import type { Buttons } from '../../../engine/contract/buttons';
 import { oneParticipant, requestTo } from '../../shared/buttons';
 import { orderService, type Shop } from '../model/state';
 import { say } from './situation';

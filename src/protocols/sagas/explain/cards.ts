@@ -1,5 +1,5 @@
-import type { Sentence } from '../../../engine/kernel/describe';
-import { type Era, lifeOf, type Place, type Token } from '../../../engine/kernel/story';
+import { type Era, lifeOf, type Place, type Token } from '../../../engine/contract/story';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import { last } from '../../../engine/kernel/vector';
 import { isRunning, nameIn, type Process, type Running, type World } from '../../../engine/kernel/world';
 import { placeCache, plainPlace } from '../../shared/story';

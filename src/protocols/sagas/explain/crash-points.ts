@@ -1,4 +1,4 @@
-import type { CrashPhase, CrashPoint, CrashTable, MemberState, Progress } from '../../../engine/kernel/crash-point';
+import type { CrashPhase, CrashPoint, CrashTable, MemberState, Progress } from '../../../engine/contract/crash-point';
 import { isRunning, type Process, processOf } from '../../../engine/kernel/world';
 import { carries, reached } from '../../shared/crash-points/progress';
 import {

@@ -1,5 +1,6 @@
-import type { Explainer, Finding, Question, Sentence, Subject } from '../../../engine/kernel/describe';
+import type { Explainer, Finding, Question, Subject } from '../../../engine/contract/describe';
 import type { ProcessId, StepIndex } from '../../../engine/kernel/ids';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import type { Trace } from '../../../engine/kernel/trace';
 import { toArray } from '../../../engine/kernel/vector';
 import { nameIn, processOf, type World } from '../../../engine/kernel/world';

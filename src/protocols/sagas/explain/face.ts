@@ -1,5 +1,5 @@
-import type { Sentence } from '../../../engine/kernel/describe';
-import { type Face, lifeOf, type Past, type Token } from '../../../engine/kernel/story';
+import { type Face, lifeOf, type Past, type Token } from '../../../engine/contract/story';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import { last } from '../../../engine/kernel/vector';
 import type { Process, Running, World } from '../../../engine/kernel/world';
 import type { Shop, StepRecord } from '../model/state';

@@ -1,4 +1,4 @@
-import type { SetupForm } from '../../../engine/kernel/setup-form';
+import type { SetupForm } from '../../../engine/contract/setup-form';
 import { explanationOf } from '../../package';
 import { chanceGroup, configGroup, numberField, rulesGroup, startField } from '../../shared/form';
 import { protocols, type ShopProtocol } from '../model/protocol';

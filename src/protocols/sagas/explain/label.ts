@@ -1,5 +1,5 @@
-import type { MessageLabel } from '../../../engine/kernel/annotator';
-import type { Sentence } from '../../../engine/kernel/describe';
+import type { MessageLabel } from '../../../engine/contract/annotator';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import type { Setup } from '../../../engine/kernel/world';
 import type { Shop } from '../model/state';
 import { say } from './situation';

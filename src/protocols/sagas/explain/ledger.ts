@@ -1,4 +1,4 @@
-import type { Past } from '../../../engine/kernel/story';
+import type { Past } from '../../../engine/contract/story';
 import { at } from '../../../engine/kernel/vector';
 import type { Process } from '../../../engine/kernel/world';
 import type { Milestone, Shop, StepRecord } from '../model/state';

@@ -1,4 +1,4 @@
-import { noOwnTexts, type ProcessFigure } from '../../../engine/kernel/describe';
+import { noOwnTexts, type ProcessFigure } from '../../../engine/contract/describe';
 import { toArray } from '../../../engine/kernel/vector';
 import { nameIn, type Process, type World } from '../../../engine/kernel/world';
 import { fieldsOf, figureOf, portraitOf, tag } from '../../shared/portrait';

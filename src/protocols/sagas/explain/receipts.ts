@@ -1,5 +1,5 @@
-import type { Fate, Receipts } from '../../../engine/kernel/receipt';
-import type { Past } from '../../../engine/kernel/story';
+import type { Fate, Receipts } from '../../../engine/contract/receipt';
+import type { Past } from '../../../engine/contract/story';
 import { at, toArray } from '../../../engine/kernel/vector';
 import { type ClientRequest, isRunning, processOf } from '../../../engine/kernel/world';
 import { handlingOf, partlyGone, targetWhileWaiting, wipedSince } from '../../shared/receipts/request-history';

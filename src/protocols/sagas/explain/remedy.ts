@@ -1,4 +1,4 @@
-import type { WhatIf } from '../../../engine/kernel/story';
+import type { WhatIf } from '../../../engine/contract/story';
 import { hasCutLink, type World } from '../../../engine/kernel/world';
 import { ifHeals, ifReturns } from '../../shared/faults/wait';
 import { orderService, type Shop } from '../model/state';

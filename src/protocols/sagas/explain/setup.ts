@@ -1,5 +1,5 @@
-import type { Read } from '../../../engine/kernel/dialect';
 import { milliseconds } from '../../../engine/kernel/ids';
+import type { Read } from '../../../engine/kernel/read-result';
 import type { Setup } from '../../../engine/kernel/world';
 import { checkKeys, type Field, fieldOf, readCommon, wholeNumber, writeRules, writeTiming } from '../../shared/fields';
 import type { ShopProtocol } from '../model/protocol';

@@ -1,6 +1,6 @@
-import type { Sentence } from '../../../engine/kernel/describe';
 import type { ProcessId } from '../../../engine/kernel/ids';
 import type { Facts } from '../../../engine/kernel/protocol';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import { isRunning, type Process, positionOf, processOf, type World } from '../../../engine/kernel/world';
 import { type Database, emptyDatabase, orderService, recordOf, type Shop, type StepRecord } from '../model/state';
 

@@ -1,9 +1,9 @@
+import { isHoldBack } from '../../../engine/contract/crash-point';
+import type { Claim, OwnVerb, Past, Story } from '../../../engine/contract/story';
 import type { Act } from '../../../engine/kernel/act';
-import { isHoldBack } from '../../../engine/kernel/crash-point';
-import type { Sentence } from '../../../engine/kernel/describe';
 import { processId, type StepIndex } from '../../../engine/kernel/ids';
 import { worldAt } from '../../../engine/kernel/run';
-import type { Claim, OwnVerb, Past, Story } from '../../../engine/kernel/story';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import { last, lowerBound, toArray } from '../../../engine/kernel/vector';
 import { isRunning, nameIn, type Process, type Reached, type World } from '../../../engine/kernel/world';
 import { actClaims } from '../../shared/act-claims';

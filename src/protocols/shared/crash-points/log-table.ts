@@ -1,7 +1,7 @@
-import type { CrashPhase, CrashPoint, CrashTable, Progress } from '../../../engine/kernel/crash-point';
-import type { Sentence } from '../../../engine/kernel/describe';
+import type { CrashPhase, CrashPoint, CrashTable, Progress } from '../../../engine/contract/crash-point';
 import type { ProcessId } from '../../../engine/kernel/ids';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import type { Process, World } from '../../../engine/kernel/world';
 import { majority } from '../quorum';
 import { carries } from './progress';

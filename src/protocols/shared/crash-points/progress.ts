@@ -1,5 +1,5 @@
+import type { Progress } from '../../../engine/contract/crash-point';
 import type { InFlight } from '../../../engine/kernel/agenda';
-import type { Progress } from '../../../engine/kernel/crash-point';
 import type { ProcessId } from '../../../engine/kernel/ids';
 import type { Facts, ProtocolTypes } from '../../../engine/kernel/protocol';
 import { actorOf, arrivalIn } from '../../../engine/kernel/run';

@@ -1,4 +1,4 @@
-import type { Progress } from '../../../engine/kernel/crash-point';
+import type { Progress } from '../../../engine/contract/crash-point';
 import type { ProcessId } from '../../../engine/kernel/ids';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
 import { isCut, processOf } from '../../../engine/kernel/world';

@@ -1,8 +1,8 @@
+import type { Claim, Past, Story } from '../../../engine/contract/story';
 import type { ProcessId } from '../../../engine/kernel/ids';
 import { inFlight } from '../../../engine/kernel/intervene';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
 import { actorOf, arrivalIn, worldAt } from '../../../engine/kernel/run';
-import type { Claim, Past, Story } from '../../../engine/kernel/story';
 import type { Step } from '../../../engine/kernel/trace';
 import { at, last } from '../../../engine/kernel/vector';
 import { nameIn } from '../../../engine/kernel/world';

@@ -1,5 +1,5 @@
+import { type Claim, lifeOf, type Past } from '../../../engine/contract/story';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
-import { type Claim, lifeOf, type Past } from '../../../engine/kernel/story';
 import { at, last, slice } from '../../../engine/kernel/vector';
 import { hasCutLink, processOf } from '../../../engine/kernel/world';
 import { unusual } from '../key-sentences';

@@ -1,4 +1,4 @@
-import type { Claim, StorySentence } from '../../../engine/kernel/story';
+import type { Claim, StorySentence } from '../../../engine/contract/story';
 import { general } from '../story';
 
 // A wait can be a claim, or replace the reason of any claim. Tables of key sentences recognize it by its values.

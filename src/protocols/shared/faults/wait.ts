@@ -1,6 +1,6 @@
+import type { StorySentence, Waiting, WhatIf } from '../../../engine/contract/story';
 import type { ProcessId } from '../../../engine/kernel/ids';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
-import type { StorySentence, Waiting, WhatIf } from '../../../engine/kernel/story';
 import { nameIn, positionOf, processOf, type World } from '../../../engine/kernel/world';
 import { unusual } from '../key-sentences';
 import { majority } from '../quorum';

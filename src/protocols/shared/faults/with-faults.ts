@@ -1,7 +1,7 @@
+import type { Dialect } from '../../../engine/contract/dialect';
+import type { Story } from '../../../engine/contract/story';
 import { isShipped } from '../../../engine/kernel/code';
-import type { Dialect } from '../../../engine/kernel/dialect';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
-import type { Story } from '../../../engine/kernel/story';
 import { hasCutLink, type World } from '../../../engine/kernel/world';
 import { resentClaims } from './resent';
 import { withRestored } from './restored';

@@ -1,5 +1,5 @@
 import type { AnyStateMachine, AnyStateNode } from 'xstate';
-import { deathIn, down, type StateChange, startIn } from '../../../engine/kernel/diagram';
+import { deathIn, down, type StateChange, startIn } from '../../../engine/contract/diagram';
 import { enteredPath, guardName, nodesIn, pathOfNode, transitionsOf } from './state-nodes';
 
 /** For the folders that draw or list the states of a machine, and do not import XState. */

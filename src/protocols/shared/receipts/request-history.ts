@@ -1,6 +1,6 @@
+import type { Fate } from '../../../engine/contract/receipt';
 import type { ProcessId } from '../../../engine/kernel/ids';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
-import type { Fate } from '../../../engine/kernel/receipt';
 import { worldAt } from '../../../engine/kernel/run';
 import type { Step, Trace } from '../../../engine/kernel/trace';
 import { at, lowerBound, slice, toArray } from '../../../engine/kernel/vector';

@@ -1,4 +1,4 @@
-import { booted } from '../../../engine/kernel/answers';
+import { booted } from '../../../engine/contract/answers';
 import { rewind } from '../../../engine/kernel/run';
 import { toArray } from '../../../engine/kernel/vector';
 import { diceOf } from './dice';

@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../../../engine/kernel/entry';
+import type { ProtocolEntry } from '../../../engine/contract/entry';
 
 /** The input of the machine of one process. `fields` describe its cluster, as the front matter of a scenario does. */
 export function bootInput({ dialect }: ProtocolEntry, name: string, fields = {}) {

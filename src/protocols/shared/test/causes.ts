@@ -1,5 +1,5 @@
+import type { Cause } from '../../../engine/contract/cause';
 import { createTranslator } from '../../../engine/i18n/translator';
-import type { Cause } from '../../../engine/kernel/cause';
 import { worldAt } from '../../../engine/kernel/run';
 import { nameIn, processOf } from '../../../engine/kernel/world';
 

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import type { ProtocolEntry } from '../../../engine/kernel/entry';
+import type { ProtocolEntry } from '../../../engine/contract/entry';
 import { countWrite } from '../../../engine/runs/counted-write';
 import type { WriteCost } from '../../../engine/story/write-cost';
 import type { Explanation } from '../../package';

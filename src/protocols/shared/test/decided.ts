@@ -1,7 +1,7 @@
 import { recipeOf } from '../../../engine/checker/check';
 import { whenDecided } from '../../../engine/checker/decided';
 import { finished } from '../../../engine/checker/search';
-import type { Model } from '../../../engine/kernel/model';
+import type { Model } from '../../../engine/contract/model';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
 import type { Trace } from '../../../engine/kernel/trace';
 import { toArray } from '../../../engine/kernel/vector';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { entries } from '../../../cli/entries';
+import type { Explainer } from '../../../engine/contract/describe';
 import { createTranslator } from '../../../engine/i18n/translator';
-import type { Explainer } from '../../../engine/kernel/describe';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
 import { perform } from '../../../engine/scenario/play';
 import { saidUntil } from '../../../engine/story/said';

@@ -1,6 +1,6 @@
+import type { Claim } from '../../../engine/contract/story';
 import { createTranslator } from '../../../engine/i18n/translator';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
-import type { Claim } from '../../../engine/kernel/story';
 import { nameIn, type Setup } from '../../../engine/kernel/world';
 
 /** These have no sentence of the same name. */

@@ -1,6 +1,6 @@
+import type { LogRow, Story } from '../../../engine/contract/story';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
 import { worldAt } from '../../../engine/kernel/run';
-import type { LogRow, Story } from '../../../engine/kernel/story';
 import type { Trace } from '../../../engine/kernel/trace';
 
 /** A row in short: `snapshot 3@1 committed | x = 1@2 disk | hole`. */

@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../../../engine/kernel/entry';
+import type { ProtocolEntry } from '../../../engine/contract/entry';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
 import { readScript } from '../../../engine/scenario/read-script';
 import type { Script } from '../../../engine/scenario/script';

@@ -1,6 +1,6 @@
+import type { Story } from '../../../engine/contract/story';
 import { createTranslator } from '../../../engine/i18n/translator';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
-import type { Story } from '../../../engine/kernel/story';
 import type { Trace } from '../../../engine/kernel/trace';
 import { toArray } from '../../../engine/kernel/vector';
 import { keyScenes, keySentencesOf } from '../../../engine/story/key-scenes';

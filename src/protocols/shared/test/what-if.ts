@@ -1,6 +1,6 @@
 import { shippedScenarios } from '../../../cli/shipped';
+import { type Claim, isWhatIf } from '../../../engine/contract/story';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
-import { type Claim, isWhatIf } from '../../../engine/kernel/story';
 import { isRunning, nameIn, type World } from '../../../engine/kernel/world';
 
 const shipped = shippedScenarios();

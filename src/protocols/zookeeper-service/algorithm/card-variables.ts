@@ -1,4 +1,4 @@
-import type { Value, Variables } from '../../../engine/kernel/algorithm';
+import type { Value, Variables } from '../../../engine/contract/algorithm';
 import type { Process, Setup } from '../../../engine/kernel/world';
 import { none } from '../../shared/algorithm';
 import { tallyText } from '../../shared/line-values';

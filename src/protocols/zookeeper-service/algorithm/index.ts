@@ -1,5 +1,5 @@
-import { algorithmOf } from '../../../engine/kernel/algorithm';
-import type { Past } from '../../../engine/kernel/story';
+import { algorithmOf } from '../../../engine/contract/algorithm';
+import type { Past } from '../../../engine/contract/story';
 import { did, fired, namesOf } from '../../shared/algorithm';
 import { byRule } from '../../shared/line-values';
 import { zab } from '../../zookeeper/algorithm';

@@ -1,7 +1,7 @@
-import type { Program } from '../../../engine/kernel/algorithm';
+import type { Program } from '../../../engine/contract/algorithm';
+import { lifeOf, type Past } from '../../../engine/contract/story';
 import type { ProcessId } from '../../../engine/kernel/ids';
 import { actorOf } from '../../../engine/kernel/run';
-import { lifeOf, type Past } from '../../../engine/kernel/story';
 import type { Step } from '../../../engine/kernel/trace';
 import { at, last } from '../../../engine/kernel/vector';
 import { nameIn, type Process, processOf, type World } from '../../../engine/kernel/world';

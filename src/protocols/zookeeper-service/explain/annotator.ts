@@ -1,7 +1,8 @@
-import type { Annotator, LaneMark, StepAccount, StepContext } from '../../../engine/kernel/annotator';
-import type { Portrait, Sentence } from '../../../engine/kernel/describe';
+import type { Annotator, LaneMark, StepAccount, StepContext } from '../../../engine/contract/annotator';
+import type { Portrait } from '../../../engine/contract/describe';
 import type { Facts } from '../../../engine/kernel/protocol';
 import { arrivalIn } from '../../../engine/kernel/run';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import { nameIn, processOf } from '../../../engine/kernel/world';
 import { type DeedWithFacts, deedsIn } from '../../shared/narration';
 import { accountOf, does } from '../../zookeeper/explain/annotator/account';

@@ -1,4 +1,4 @@
-import type { Answers } from '../../../engine/kernel/answers';
+import type { Answers } from '../../../engine/contract/answers';
 import { begin } from '../../../engine/kernel/run';
 import { answers as plain } from '../../zookeeper/explain/answers';
 import { ask } from '../../zookeeper/explain/answers/ask';

@@ -1,5 +1,5 @@
+import type { CrashTable, Progress } from '../../../engine/contract/crash-point';
 import type { InFlight } from '../../../engine/kernel/agenda';
-import type { CrashTable, Progress } from '../../../engine/kernel/crash-point';
 import { processOf } from '../../../engine/kernel/world';
 import { crashTable as ensemble } from '../../zookeeper/explain/crash-points';
 import type { ZooKeeper } from '../../zookeeper/model/state';

@@ -1,4 +1,4 @@
-import type { Explainer, Finding, Question, Subject } from '../../../engine/kernel/describe';
+import type { Explainer, Finding, Question, Subject } from '../../../engine/contract/describe';
 import type { ProcessId } from '../../../engine/kernel/ids';
 import type { Facts } from '../../../engine/kernel/protocol';
 import type { Step, Trace } from '../../../engine/kernel/trace';

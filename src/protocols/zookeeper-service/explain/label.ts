@@ -1,4 +1,4 @@
-import type { MessageLabel } from '../../../engine/kernel/annotator';
+import type { MessageLabel } from '../../../engine/contract/annotator';
 import type { Setup } from '../../../engine/kernel/world';
 import { label as ensembleLabel, heartbeat, worded } from '../../zookeeper/explain/label';
 import { shortened } from '../../zookeeper/model/data/txn-text';

@@ -1,4 +1,4 @@
-import type { MessageFigure, Portrait, ProcessFigure } from '../../../engine/kernel/describe';
+import type { MessageFigure, Portrait, ProcessFigure } from '../../../engine/contract/describe';
 import { nameIn, type Process, type Setup, type World } from '../../../engine/kernel/world';
 import { outcomeFigure } from '../../shared/facts';
 import { narratorOf } from '../../shared/narration';

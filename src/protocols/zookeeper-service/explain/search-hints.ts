@@ -1,4 +1,4 @@
-import type { SearchHints, Tool } from '../../../engine/kernel/search-hints';
+import type { SearchHints, Tool } from '../../../engine/contract/search-hints';
 import { sheetTool } from '../../zookeeper/explain/sheet-tool';
 import { symptoms } from './symptoms';
 

@@ -1,7 +1,7 @@
+import { type Printed, type Screen, type Shell, shellWords } from '../../../engine/contract/shell';
 import type { ProcessId } from '../../../engine/kernel/ids';
 import { mapEntries } from '../../../engine/kernel/persistent-map';
 import type { Facts } from '../../../engine/kernel/protocol';
-import { type Printed, type Screen, type Shell, shellWords } from '../../../engine/kernel/shell';
 import type { Trace } from '../../../engine/kernel/trace';
 import { slice } from '../../../engine/kernel/vector';
 import { type ClientRequest, nameIn, processOf, type World } from '../../../engine/kernel/world';

@@ -1,4 +1,4 @@
-import type { Sizing } from '../../../engine/kernel/sizing';
+import type { Sizing } from '../../../engine/contract/sizing';
 import { isRecord } from '../../shared/fields';
 import { pickFields } from '../../shared/pick-fields';
 import { defaultFeatures, type Service } from '../model/state';

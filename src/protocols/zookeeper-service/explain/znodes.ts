@@ -1,7 +1,7 @@
-import type { Sentence } from '../../../engine/kernel/describe';
+import type { ZnodeNote, Znodes } from '../../../engine/contract/znodes';
 import type { Facts } from '../../../engine/kernel/protocol';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import { processOf, type World } from '../../../engine/kernel/world';
-import type { ZnodeNote, Znodes } from '../../../engine/kernel/znodes';
 import type { Clients, PathInterest } from '../../zookeeper/explain/znode-tree';
 import { checkPath, errorIn, treeWith } from '../../zookeeper/explain/znodes';
 import { type DataNode, findNode } from '../../zookeeper/model/data/data-tree';

@@ -1,9 +1,9 @@
 import { type ComponentType, type JSX, useState } from 'react';
+import type { JoinRefusal } from '../../../engine/contract/joining';
 import { useSpokenLanguages } from '../../../engine/i18n/use-spoken-languages';
 import { useWords } from '../../../engine/i18n/use-words';
 import { assert } from '../../../engine/kernel/assert';
-import type { Sentence } from '../../../engine/kernel/describe';
-import type { JoinRefusal } from '../../../engine/kernel/joining';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import type { Trace } from '../../../engine/kernel/trace';
 import type { Setup } from '../../../engine/kernel/world';
 import type { AnyTrace } from '../../../engine/runs/any-trace';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import type { ProtocolEntry } from '../../../engine/kernel/entry';
+import type { ProtocolEntry } from '../../../engine/contract/entry';
+import type { Shell } from '../../../engine/contract/shell';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
-import type { Shell } from '../../../engine/kernel/shell';
 import { withFaults } from '../../../engine/runs/shell-faults';
 import { perform } from '../../../engine/scenario/play';
 import { scriptOf } from '../../shared/test/script';

@@ -1,4 +1,4 @@
-import type { Outcome } from '../../../engine/kernel/algorithm';
+import type { Outcome } from '../../../engine/contract/algorithm';
 import type { Facts } from '../../../engine/kernel/protocol';
 import {
   asks,

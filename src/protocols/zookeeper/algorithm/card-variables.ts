@@ -1,4 +1,4 @@
-import type { Variables } from '../../../engine/kernel/algorithm';
+import type { Variables } from '../../../engine/contract/algorithm';
 import { slice } from '../../../engine/kernel/vector';
 import { isRunning, type Process, type Setup } from '../../../engine/kernel/world';
 import { namesOf, none } from '../../shared/algorithm';

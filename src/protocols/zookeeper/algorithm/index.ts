@@ -1,4 +1,4 @@
-import { type Algorithm, algorithmOf } from '../../../engine/kernel/algorithm';
+import { type Algorithm, algorithmOf } from '../../../engine/contract/algorithm';
 import type { TextFiles, Texts } from '../../package';
 import type { ZooKeeper } from '../model/state';
 import { broadcast } from './broadcast';

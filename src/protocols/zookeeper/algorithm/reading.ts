@@ -1,4 +1,4 @@
-import type { Handler, Handling, Line, Value } from '../../../engine/kernel/algorithm';
+import type { Handler, Handling, Line, Value } from '../../../engine/contract/algorithm';
 import { nameIn, type Setup } from '../../../engine/kernel/world';
 import { arrival, countOf, fired, none } from '../../shared/algorithm';
 import { contextAfter, contextBefore, idsIn } from '../../shared/line-values';

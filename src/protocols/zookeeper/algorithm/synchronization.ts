@@ -1,4 +1,4 @@
-import type { Value } from '../../../engine/kernel/algorithm';
+import type { Value } from '../../../engine/contract/algorithm';
 import type { Facts } from '../../../engine/kernel/protocol';
 import { asks, decidesIf, deciding, did, effectsOf, fired, namesOf, none, sends } from '../../shared/algorithm';
 import { awaitsDisk, byRule, contextAfter, contextBefore, isOn } from '../../shared/line-values';

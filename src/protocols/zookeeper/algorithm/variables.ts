@@ -1,4 +1,4 @@
-import type { Value } from '../../../engine/kernel/algorithm';
+import type { Value } from '../../../engine/contract/algorithm';
 import { slice } from '../../../engine/kernel/vector';
 import type { Setup } from '../../../engine/kernel/world';
 import { namesOf } from '../../shared/algorithm';

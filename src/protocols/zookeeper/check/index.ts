@@ -1,4 +1,4 @@
-import { type Model, modelOf, type Stake } from '../../../engine/kernel/model';
+import { type Model, modelOf, type Stake } from '../../../engine/contract/model';
 import type { Trace } from '../../../engine/kernel/trace';
 import { slice, toArray } from '../../../engine/kernel/vector';
 import { isRunning } from '../../../engine/kernel/world';

@@ -1,6 +1,6 @@
+import type { Asked, Model, Plan } from '../../../engine/contract/model';
 import type { Act } from '../../../engine/kernel/act';
 import { processId } from '../../../engine/kernel/ids';
-import type { Asked, Model, Plan } from '../../../engine/kernel/model';
 import { actorOf, eventName } from '../../../engine/kernel/run';
 import type { Trace } from '../../../engine/kernel/trace';
 import { last } from '../../../engine/kernel/vector';

@@ -1,4 +1,4 @@
-import type { Case, Draw } from '../../../engine/kernel/exam';
+import type { Case, Draw } from '../../../engine/contract/exam';
 import { majorityOf, nearbyNumbers, oneOf, shuffled } from '../../shared/draws';
 
 type PlainVote = Readonly<Record<'epoch' | 'zxid' | 'id', number>>;

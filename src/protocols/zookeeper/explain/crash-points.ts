@@ -1,4 +1,4 @@
-import type { CrashTable, Progress } from '../../../engine/kernel/crash-point';
+import type { CrashTable, Progress } from '../../../engine/contract/crash-point';
 import { toArray } from '../../../engine/kernel/vector';
 import { isRunning, processOf } from '../../../engine/kernel/world';
 import { logTable } from '../../shared/crash-points/log-table';

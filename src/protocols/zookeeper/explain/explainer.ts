@@ -1,4 +1,4 @@
-import type { Explainer } from '../../../engine/kernel/describe';
+import type { Explainer } from '../../../engine/contract/describe';
 import type { ZooKeeper } from '../model/state';
 import { otherwise } from './otherwise';
 import { answer, questions } from './questions/questions';

@@ -1,4 +1,4 @@
-import type { MessageLabel } from '../../../engine/kernel/annotator';
+import type { MessageLabel } from '../../../engine/contract/annotator';
 import { unreachable } from '../../../engine/kernel/assert';
 import type { Facts } from '../../../engine/kernel/protocol';
 import { nameIn, type Setup } from '../../../engine/kernel/world';

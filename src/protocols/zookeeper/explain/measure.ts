@@ -1,4 +1,4 @@
-import type { WriteMeasure } from '../../../engine/kernel/write-measure';
+import type { WriteMeasure } from '../../../engine/contract/write-measure';
 import type { ZooKeeper } from '../model/state';
 
 export const measure: WriteMeasure<ZooKeeper> = {

@@ -1,4 +1,4 @@
-import type { Explainer } from '../../../engine/kernel/describe';
+import type { Explainer } from '../../../engine/contract/describe';
 import type { Facts } from '../../../engine/kernel/protocol';
 import { actorOf } from '../../../engine/kernel/run';
 import { nameIn } from '../../../engine/kernel/world';

@@ -1,4 +1,4 @@
-import type { LogCell, MessageFigure, OutcomeFigure, Portrait, ProcessFigure } from '../../../engine/kernel/describe';
+import type { LogCell, MessageFigure, OutcomeFigure, Portrait, ProcessFigure } from '../../../engine/contract/describe';
 import type { Facts } from '../../../engine/kernel/protocol';
 import { at } from '../../../engine/kernel/vector';
 import {

@@ -1,4 +1,4 @@
-import type { Needs, Wanted } from '../../../engine/kernel/reach';
+import type { Needs, Wanted } from '../../../engine/contract/reach';
 import type { Setup } from '../../../engine/kernel/world';
 import { about, highestIn, upTo, withReach } from '../../shared/reach';
 import { model } from '../check';

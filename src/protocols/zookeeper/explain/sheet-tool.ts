@@ -1,5 +1,5 @@
-import type { Tool } from '../../../engine/kernel/search-hints';
-import type { SheetName } from '../../../engine/kernel/sheet-names';
+import type { Tool } from '../../../engine/contract/search-hints';
+import type { SheetName } from '../../../engine/contract/sheet-names';
 
 /** A sheet of the view Inside, as the search finds it. The phrases have commas between them. */
 export const sheetTool = (name: SheetName, run: string, phrases: string): Tool => ({

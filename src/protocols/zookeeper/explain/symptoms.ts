@@ -1,4 +1,4 @@
-import type { Symptom } from '../../../engine/kernel/search-hints';
+import type { Symptom } from '../../../engine/contract/search-hints';
 
 export const symptoms: readonly Symptom[] = [
   {

@@ -1,7 +1,3 @@
-import { assert } from '../../../engine/kernel/assert';
-import type { ProcessId } from '../../../engine/kernel/ids';
-import { oncePer } from '../../../engine/kernel/once-per';
-import { mapEntries, mapGet } from '../../../engine/kernel/persistent-map';
 import {
   type Interest,
   interests,
@@ -12,7 +8,11 @@ import {
   type ZnodeDetail,
   type ZnodeNote,
   type ZnodeTree,
-} from '../../../engine/kernel/znodes';
+} from '../../../engine/contract/znodes';
+import { assert } from '../../../engine/kernel/assert';
+import type { ProcessId } from '../../../engine/kernel/ids';
+import { oncePer } from '../../../engine/kernel/once-per';
+import { mapEntries, mapGet } from '../../../engine/kernel/persistent-map';
 import { type DataNode, type DataTree, findNode, statOf } from '../model/data/data-tree';
 import { childPath, parentPath, znodeName } from '../model/data/znode-path';
 import { epochOf, hexZxid, shortZxid } from '../model/zxid';

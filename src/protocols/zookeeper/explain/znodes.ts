@@ -1,7 +1,7 @@
-import type { Sentence } from '../../../engine/kernel/describe';
+import type { Znodes, ZnodeTree } from '../../../engine/contract/znodes';
 import { oncePer } from '../../../engine/kernel/once-per';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import { isRunning, nameIn, processOf, type Setup, type World } from '../../../engine/kernel/world';
-import type { Znodes, ZnodeTree } from '../../../engine/kernel/znodes';
 import type { DataTree } from '../model/data/data-tree';
 import { pathProblem } from '../model/data/znode-path';
 import type { ZooKeeper, ZooKeeperResult } from '../model/state';

@@ -3,7 +3,7 @@ import { entries } from '../../../cli/entries';
 import { shippedScenarios } from '../../../cli/shipped';
 import { createTranslator } from '../../../engine/i18n/translator';
 import { assert } from '../../../engine/kernel/assert';
-import type { Sentence } from '../../../engine/kernel/describe';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import { toArray } from '../../../engine/kernel/vector';
 import { nameIn } from '../../../engine/kernel/world';
 import { contextsOf } from '../../../engine/messages/step-context';

@@ -1,5 +1,5 @@
+import type { Claim } from '../../../engine/contract/story';
 import { worldAfter, worldAt } from '../../../engine/kernel/run';
-import type { Claim } from '../../../engine/kernel/story';
 import { slice, toArray } from '../../../engine/kernel/vector';
 import { isRunning, nameIn, processOf } from '../../../engine/kernel/world';
 import { restingScene } from '../../../engine/story/key-scenes';

@@ -1,12 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { catalogues } from '../../../cli/catalogues';
+import type { Subject } from '../../../engine/contract/describe';
 import { languages } from '../../../engine/i18n/languages';
 import { createTranslator, hasText } from '../../../engine/i18n/translator';
 import { valuesNamedIn } from '../../../engine/i18n/values-named-in';
-import type { Sentence, Subject } from '../../../engine/kernel/describe';
 import { processId, requestId, type StepIndex } from '../../../engine/kernel/ids';
 import { inFlight } from '../../../engine/kernel/intervene';
 import { worldAt } from '../../../engine/kernel/run';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import type { Trace } from '../../../engine/kernel/trace';
 import { slice } from '../../../engine/kernel/vector';
 import type { World } from '../../../engine/kernel/world';

@@ -1,9 +1,9 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, it } from 'vitest';
+import { isToken } from '../../../engine/contract/story';
 import { createTranslator } from '../../../engine/i18n/translator';
 import { inFlight } from '../../../engine/kernel/intervene';
 import { worldAt } from '../../../engine/kernel/run';
-import { isToken } from '../../../engine/kernel/story';
 import { toArray } from '../../../engine/kernel/vector';
 import { endOf, stepAt } from '../../../engine/runs/timeline';
 import { handoutInput } from '../../../features/share/pictures/picture-fixture';

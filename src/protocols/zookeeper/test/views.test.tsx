@@ -1,8 +1,8 @@
 import { beforeAll, describe, expect, it } from 'vitest';
+import type { ProtocolEntry } from '../../../engine/contract/entry';
 import { languages } from '../../../engine/i18n/languages';
 import { createTranslator } from '../../../engine/i18n/translator';
 import { WordsContext } from '../../../engine/i18n/use-words';
-import type { ProtocolEntry } from '../../../engine/kernel/entry';
 import { processId, stepIndex } from '../../../engine/kernel/ids';
 import { slice } from '../../../engine/kernel/vector';
 import { currentTrace } from '../../../engine/runs/selectors';

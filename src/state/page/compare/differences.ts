@@ -1,5 +1,5 @@
+import type { Place } from '../../../engine/contract/story';
 import type { Instant } from '../../../engine/kernel/ids';
-import type { Place } from '../../../engine/kernel/story';
 import { at, lowerBound, slice } from '../../../engine/kernel/vector';
 import type { commandsAfter } from '../../../engine/runs/command-text';
 import { currentTrace } from '../../../engine/runs/selectors';

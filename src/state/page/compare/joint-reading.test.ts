@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import type { Claim } from '../../../engine/contract/story';
 import { instant, stepIndex } from '../../../engine/kernel/ids';
-import type { Claim } from '../../../engine/kernel/story';
 import { vectorOf } from '../../../engine/kernel/vector';
 import { instantAt, lengthOf, type Reading, secondAt } from '../../../engine/story/reading';
 import { evenReading, jointReading } from './joint-reading';

@@ -1,5 +1,5 @@
+import { type Answers, fieldKey } from '../../../engine/contract/setup-form';
 import { rewind } from '../../../engine/kernel/run';
-import { type Answers, fieldKey } from '../../../engine/kernel/setup-form';
 import { asRead } from '../../../engine/runs/front-matter-text';
 import type { MadeRun } from '../../../engine/runs/made-run';
 import type { CommandProblem } from '../../../engine/runs/notice';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import type { Explainer } from '../../../engine/contract/describe';
 import { createTranslator } from '../../../engine/i18n/translator';
-import type { Explainer } from '../../../engine/kernel/describe';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { explainer } from '../../../protocols/zookeeper/explain/explainer';

@@ -1,9 +1,10 @@
 import { createStore } from 'zustand/vanilla';
+import type { Explainer, Question } from '../../../engine/contract/describe';
+import { type Claim, isWhatIf, type WhatIf } from '../../../engine/contract/story';
 import type { Translate } from '../../../engine/i18n/translator';
-import type { Explainer, Question, Sentence } from '../../../engine/kernel/describe';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
 import { actorOf, rewind } from '../../../engine/kernel/run';
-import { type Claim, isWhatIf, type WhatIf } from '../../../engine/kernel/story';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import { at, last } from '../../../engine/kernel/vector';
 import { nameIn } from '../../../engine/kernel/world';
 import type { AnyTrace } from '../../../engine/runs/any-trace';

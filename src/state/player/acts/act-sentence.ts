@@ -1,5 +1,5 @@
-import type { Sentence } from '../../../engine/kernel/describe';
 import type { StepIndex } from '../../../engine/kernel/ids';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import { at } from '../../../engine/kernel/vector';
 import { currentTrace } from '../../../engine/runs/selectors';
 import type { PlayerState } from '../contract';

@@ -1,5 +1,5 @@
+import type { JoinRefusal } from '../../../engine/contract/joining';
 import type { ProcessId } from '../../../engine/kernel/ids';
-import type { JoinRefusal } from '../../../engine/kernel/joining';
 import { rewind } from '../../../engine/kernel/run';
 import { nameIn } from '../../../engine/kernel/world';
 import type { MadeRun } from '../../../engine/runs/made-run';

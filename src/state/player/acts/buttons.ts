@@ -1,9 +1,9 @@
+import type { Buttons } from '../../../engine/contract/buttons';
 import type { Act } from '../../../engine/kernel/act';
-import type { Buttons } from '../../../engine/kernel/buttons';
-import type { Sentence } from '../../../engine/kernel/describe';
 import type { ProcessId } from '../../../engine/kernel/ids';
 import { oncePer } from '../../../engine/kernel/once-per';
 import type { Facts, ProtocolTypes } from '../../../engine/kernel/protocol';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import { isRunning, nameIn, processOf, sidesOf } from '../../../engine/kernel/world';
 import type { AnyWorld } from '../../../engine/runs/any-trace';
 import { repairs } from '../../../engine/runs/repairs';

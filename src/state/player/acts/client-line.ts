@@ -1,4 +1,4 @@
-import type { Joining } from '../../../engine/kernel/joining';
+import type { Joining } from '../../../engine/contract/joining';
 import { rewind } from '../../../engine/kernel/run';
 import { nameIn } from '../../../engine/kernel/world';
 import type { Registry } from '../../../engine/runs/registry';

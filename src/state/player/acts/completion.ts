@@ -1,7 +1,7 @@
-import type { VerbHelp } from '../../../engine/kernel/dialect';
-import type { ProtocolEntry } from '../../../engine/kernel/entry';
+import type { VerbHelp } from '../../../engine/contract/dialect';
+import type { ProtocolEntry } from '../../../engine/contract/entry';
+import { lifeOf } from '../../../engine/contract/story';
 import { refusal } from '../../../engine/kernel/refusal';
-import { lifeOf } from '../../../engine/kernel/story';
 import { nameIn } from '../../../engine/kernel/world';
 import type { AnyWorld } from '../../../engine/runs/any-trace';
 import { lifeVerbs } from '../../../engine/scenario/command';

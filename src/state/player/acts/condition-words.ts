@@ -1,5 +1,5 @@
-import type { VerbHelp } from '../../../engine/kernel/dialect';
-import type { ProtocolEntry } from '../../../engine/kernel/entry';
+import type { VerbHelp } from '../../../engine/contract/dialect';
+import type { ProtocolEntry } from '../../../engine/contract/entry';
 import { eventKinds } from '../../../engine/scenario/condition';
 import { expectations } from '../../../engine/scenario/verbs';
 

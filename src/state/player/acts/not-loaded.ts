@@ -1,4 +1,4 @@
-import type { JoinRefusal } from '../../../engine/kernel/joining';
+import type { JoinRefusal } from '../../../engine/contract/joining';
 
 /** The answer of `addClient` if a download has failed. */
 export const notLoaded: JoinRefusal = {

@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../../../engine/kernel/entry';
+import type { ProtocolEntry } from '../../../engine/contract/entry';
 import { instant, type StepIndex } from '../../../engine/kernel/ids';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
 import { rewind } from '../../../engine/kernel/run';

@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../../../engine/kernel/entry';
+import type { ProtocolEntry } from '../../../engine/contract/entry';
 import type { ProcessId } from '../../../engine/kernel/ids';
 import { isRunning, positionOf, processOf } from '../../../engine/kernel/world';
 import type { AnyWorld } from '../../../engine/runs/any-trace';

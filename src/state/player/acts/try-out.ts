@@ -1,5 +1,5 @@
-import type { ProtocolEntry } from '../../../engine/kernel/entry';
-import type { WhatIf } from '../../../engine/kernel/story';
+import type { ProtocolEntry } from '../../../engine/contract/entry';
+import type { WhatIf } from '../../../engine/contract/story';
 import { last } from '../../../engine/kernel/vector';
 import type { AnyTrace } from '../../../engine/runs/any-trace';
 import { runLine } from '../../../engine/runs/command-line';

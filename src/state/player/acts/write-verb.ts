@@ -1,7 +1,7 @@
+import type { OwnVerb, Story } from '../../../engine/contract/story';
+import type { VerbField } from '../../../engine/contract/verb-form';
 import type { ProcessId } from '../../../engine/kernel/ids';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
-import type { OwnVerb, Story } from '../../../engine/kernel/story';
-import type { VerbField } from '../../../engine/kernel/verb-form';
 import { nameIn } from '../../../engine/kernel/world';
 import type { AnyWorld } from '../../../engine/runs/any-trace';
 import { tokenize } from '../../../engine/scenario/tokens';

@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../../../engine/kernel/entry';
+import type { ProtocolEntry } from '../../../engine/contract/entry';
 import type { Instant } from '../../../engine/kernel/ids';
 import { runLimits } from '../../../engine/kernel/limits';
 import { runTo } from '../../../engine/kernel/run';

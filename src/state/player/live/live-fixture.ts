@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../../../engine/kernel/entry';
+import type { ProtocolEntry } from '../../../engine/contract/entry';
 import type { Player, PlayerStore } from '../contract';
 import { playerOf, type StillClock, stillClock } from '../player-fixture';
 import { atViewPosition } from '../position';

@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../../../engine/kernel/entry';
+import type { ProtocolEntry } from '../../../engine/contract/entry';
 import { type Instant, instant } from '../../../engine/kernel/ids';
 import { runLimits } from '../../../engine/kernel/limits';
 import { oncePer } from '../../../engine/kernel/once-per';

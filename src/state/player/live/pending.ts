@@ -1,5 +1,5 @@
+import type { ProtocolEntry } from '../../../engine/contract/entry';
 import { unordered } from '../../../engine/kernel/agenda';
-import type { ProtocolEntry } from '../../../engine/kernel/entry';
 import { type Instant, instant } from '../../../engine/kernel/ids';
 import type { AnyTrace } from '../../../engine/runs/any-trace';
 import { instantOf } from '../../../engine/runs/timeline';

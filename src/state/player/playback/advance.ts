@@ -1,7 +1,7 @@
-import type { Sentence } from '../../../engine/kernel/describe';
 import { type Instant, instant, type StepIndex } from '../../../engine/kernel/ids';
 import { runLimits } from '../../../engine/kernel/limits';
 import { extend } from '../../../engine/kernel/run';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import { at, lowerBound } from '../../../engine/kernel/vector';
 import type { AnyTrace } from '../../../engine/runs/any-trace';
 import type { Place } from '../../../engine/runs/place-at';

@@ -1,5 +1,5 @@
+import { isAtRest } from '../../../engine/contract/is-at-rest';
 import { type Instant, instant, type StepIndex } from '../../../engine/kernel/ids';
-import { isAtRest } from '../../../engine/kernel/is-at-rest';
 import { runLimits } from '../../../engine/kernel/limits';
 import type { Notice } from '../../../engine/runs/notice';
 import { type Place, placeAt } from '../../../engine/runs/place-at';

@@ -1,4 +1,4 @@
-import type { CrashOutcome, CrashPoint, CrashTable } from '../../../engine/kernel/crash-point';
+import type { CrashOutcome, CrashPoint, CrashTable } from '../../../engine/contract/crash-point';
 import { nameIn } from '../../../engine/kernel/world';
 import { listPoints } from '../../../engine/runs/crash-points/list';
 import { knownOutcome, outcomeOf } from '../../../engine/runs/crash-points/outcome';

@@ -1,4 +1,4 @@
-import type { CrashTable } from '../../../engine/kernel/crash-point';
+import type { CrashTable } from '../../../engine/contract/crash-point';
 import { type StepIndex, stepIndex } from '../../../engine/kernel/ids';
 import { at, lowerBound, toArray } from '../../../engine/kernel/vector';
 import type { CrashStart, Origin } from '../../../engine/runs/crash-points/start';

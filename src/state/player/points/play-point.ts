@@ -1,4 +1,4 @@
-import type { CrashTable } from '../../../engine/kernel/crash-point';
+import type { CrashTable } from '../../../engine/contract/crash-point';
 import { finish } from '../../../engine/messages/finish';
 import { commonStart } from '../../../engine/runs/crash-points/common-start';
 import { findPoint, loadCrashTable } from '../../../engine/runs/crash-points/list';

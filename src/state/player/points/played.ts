@@ -1,5 +1,5 @@
+import type { Fate } from '../../../engine/contract/receipt';
 import type { StepIndex } from '../../../engine/kernel/ids';
-import type { Fate } from '../../../engine/kernel/receipt';
 import { at, last } from '../../../engine/kernel/vector';
 import type { CrashStart } from '../../../engine/runs/crash-points/start';
 import type { Strike } from '../../../engine/runs/crash-points/strike';

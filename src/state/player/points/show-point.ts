@@ -1,4 +1,4 @@
-import { isHoldBack } from '../../../engine/kernel/crash-point';
+import { isHoldBack } from '../../../engine/contract/crash-point';
 import type { StepIndex } from '../../../engine/kernel/ids';
 import { toArray } from '../../../engine/kernel/vector';
 import { finish } from '../../../engine/messages/finish';

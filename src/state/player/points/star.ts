@@ -1,5 +1,5 @@
+import type { CrashPoint } from '../../../engine/contract/crash-point';
 import { isByHand } from '../../../engine/kernel/by-hand';
-import type { CrashPoint } from '../../../engine/kernel/crash-point';
 import { at } from '../../../engine/kernel/vector';
 import { finish } from '../../../engine/messages/finish';
 import { type CrashStart, type Origin, startAt, startingSteps } from '../../../engine/runs/crash-points/start';

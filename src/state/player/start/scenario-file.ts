@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../../../engine/kernel/entry';
+import type { ProtocolEntry } from '../../../engine/contract/entry';
 import type { Notice } from '../../../engine/runs/notice';
 import type { ScenarioSource } from '../../../engine/runs/registry';
 import type { Source } from '../../../engine/scenario/cut';

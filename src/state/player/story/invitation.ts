@@ -1,4 +1,4 @@
-import type { Sentence } from '../../../engine/kernel/describe';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import { toArray } from '../../../engine/kernel/vector';
 import { nameIn } from '../../../engine/kernel/world';
 import { currentTrace } from '../../../engine/runs/selectors';

@@ -1,4 +1,4 @@
-import type { LessonTopics } from '../../../engine/kernel/lesson-topics';
+import type { LessonTopics } from '../../../engine/contract/lesson-topics';
 import { last, lowerBound, slice } from '../../../engine/kernel/vector';
 import { currentTrace } from '../../../engine/runs/selectors';
 import type { PlayerState } from '../contract';

@@ -1,6 +1,6 @@
 import type { Translate } from '../../../engine/i18n/translator';
-import type { Sentence } from '../../../engine/kernel/describe';
 import type { StepIndex } from '../../../engine/kernel/ids';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import { ownCommandsAfter } from '../../../engine/runs/command-text';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { sentenceOfAct } from '../acts/act-sentence';

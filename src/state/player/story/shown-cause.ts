@@ -1,4 +1,4 @@
-import type { Cause } from '../../../engine/kernel/cause';
+import type { Cause } from '../../../engine/contract/cause';
 import { firstIndex } from '../../../engine/kernel/first-index';
 import { worldAt } from '../../../engine/kernel/run';
 import { currentTrace } from '../../../engine/runs/selectors';

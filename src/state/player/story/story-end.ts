@@ -1,5 +1,5 @@
-import type { ProtocolEntry } from '../../../engine/kernel/entry';
-import { isAtRest } from '../../../engine/kernel/is-at-rest';
+import type { ProtocolEntry } from '../../../engine/contract/entry';
+import { isAtRest } from '../../../engine/contract/is-at-rest';
 import { oncePer } from '../../../engine/kernel/once-per';
 import { last } from '../../../engine/kernel/vector';
 import type { AnyTrace } from '../../../engine/runs/any-trace';

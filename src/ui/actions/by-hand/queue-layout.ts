@@ -1,6 +1,6 @@
+import type { Era, Token } from '../../../engine/contract/story';
 import { type WaitingMessage, waitingMessages } from '../../../engine/kernel/by-hand';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
-import type { Era, Token } from '../../../engine/kernel/story';
 import { nameIn, positionOf } from '../../../engine/kernel/world';
 import { isVote, shortLabel } from '../../../engine/story/ballot-text';
 import { asDrawn, messageLabel } from '../../../engine/story/message-label';

@@ -1,4 +1,4 @@
-import type { Sentence } from '../../../engine/kernel/describe';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import { at } from '../../../engine/kernel/vector';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { choiceKind } from '../../../engine/story/choice-claim';

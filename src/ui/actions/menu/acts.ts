@@ -1,8 +1,8 @@
+import type { ProtocolEntry } from '../../../engine/contract/entry';
+import type { VerbForm } from '../../../engine/contract/verb-form';
 import type { Act } from '../../../engine/kernel/act';
-import type { Sentence } from '../../../engine/kernel/describe';
-import type { ProtocolEntry } from '../../../engine/kernel/entry';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
-import type { VerbForm } from '../../../engine/kernel/verb-form';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import { type Process, positionOf, sidesOf } from '../../../engine/kernel/world';
 import type { AnyWorld } from '../../../engine/runs/any-trace';
 import { isCutOff } from '../../../state/player/acts/targets';

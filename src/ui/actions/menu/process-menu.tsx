@@ -1,6 +1,6 @@
 import { type JSX, useState } from 'react';
+import type { Variables } from '../../../engine/contract/algorithm';
 import { useWords } from '../../../engine/i18n/use-words';
-import type { Variables } from '../../../engine/kernel/algorithm';
 import { isByHand } from '../../../engine/kernel/by-hand';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
 import { isRunning, nameIn, type Process } from '../../../engine/kernel/world';

@@ -1,6 +1,6 @@
 import { type FormEvent, type JSX, useState } from 'react';
+import type { VerbHelp } from '../../../engine/contract/dialect';
 import { useWords } from '../../../engine/i18n/use-words';
-import type { VerbHelp } from '../../../engine/kernel/dialect';
 import { verbatim } from '../../controls';
 
 interface RequestFormProps {

@@ -1,8 +1,8 @@
 import { type CSSProperties, type JSX, type KeyboardEvent, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
-import type { Sentence } from '../../../engine/kernel/describe';
 import type { MessageId } from '../../../engine/kernel/ids';
 import { findInFlight } from '../../../engine/kernel/intervene';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import { nameIn } from '../../../engine/kernel/world';
 import type { AnyWorld } from '../../../engine/runs/any-trace';
 import { asDrawn, messageLabel } from '../../../engine/story/message-label';

@@ -1,5 +1,5 @@
+import type { Token } from '../../../engine/contract/story';
 import type { MessageId } from '../../../engine/kernel/ids';
-import type { Token } from '../../../engine/kernel/story';
 import { areaOf, type Flight, placeOf } from '../../stage/flights';
 import type { HeldMessage } from '../../stage/held';
 import { markWidth } from '../../stage/mark';

@@ -1,5 +1,5 @@
 import { createContext, use, useCallback } from 'react';
-import type { Variables } from '../../../engine/kernel/algorithm';
+import type { Variables } from '../../../engine/contract/algorithm';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
 import type { Process } from '../../../engine/kernel/world';
 import type { AnyWorld } from '../../../engine/runs/any-trace';

@@ -1,6 +1,6 @@
 import type { JSX } from 'react';
+import type { Variables } from '../../../engine/contract/algorithm';
 import { useWords } from '../../../engine/i18n/use-words';
-import type { Variables } from '../../../engine/kernel/algorithm';
 import './variable-list.css';
 
 interface VariableListProps {

@@ -1,6 +1,6 @@
 import { type FormEvent, type JSX, useEffect, useRef } from 'react';
+import type { VerbForm } from '../../../engine/contract/verb-form';
 import { useWords } from '../../../engine/i18n/use-words';
-import type { VerbForm } from '../../../engine/kernel/verb-form';
 import { verbatim } from '../../controls';
 import { Menu } from '../../controls/menu';
 

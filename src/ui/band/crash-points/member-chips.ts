@@ -1,5 +1,5 @@
+import type { Aftermath, MemberState } from '../../../engine/contract/crash-point';
 import type { Translate } from '../../../engine/i18n/translator';
-import type { Aftermath, MemberState } from '../../../engine/kernel/crash-point';
 import { textWidth } from '../../../engine/text/text-width';
 
 /** A small card for one process, or for all that are in one state. Lengths are in ems. */

@@ -1,6 +1,6 @@
 import type { JSX } from 'react';
+import type { MemberState } from '../../../engine/contract/crash-point';
 import { useWords } from '../../../engine/i18n/use-words';
-import type { MemberState } from '../../../engine/kernel/crash-point';
 import { heardText } from '../../../engine/story/receipts';
 import { textWidth } from '../../../engine/text/text-width';
 import { heardSigns } from '../../client/signs';

@@ -1,6 +1,6 @@
+import type { Aftermath, CrashOutcome, CrashTable } from '../../../engine/contract/crash-point';
+import type { Heard } from '../../../engine/contract/receipt';
 import type { Translate } from '../../../engine/i18n/translator';
-import type { Aftermath, CrashOutcome, CrashTable } from '../../../engine/kernel/crash-point';
-import type { Heard } from '../../../engine/kernel/receipt';
 import { fateText, heardText, tagOf } from '../../../engine/story/receipts';
 import type { CrashRow, CrashSheet } from '../../../state/player/points/crash-sheet';
 

@@ -1,7 +1,7 @@
 import type { JSX } from 'react';
+import type { Algorithm } from '../../../engine/contract/algorithm';
+import type { ProtocolEntry } from '../../../engine/contract/entry';
 import { useWords } from '../../../engine/i18n/use-words';
-import type { Algorithm } from '../../../engine/kernel/algorithm';
-import type { ProtocolEntry } from '../../../engine/kernel/entry';
 import type { Instant } from '../../../engine/kernel/ids';
 import { stepAt } from '../../../engine/kernel/run';
 import { at } from '../../../engine/kernel/vector';

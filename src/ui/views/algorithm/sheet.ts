@@ -1,7 +1,7 @@
+import type { Algorithm, Handling, Line, Outcome, Program, Value } from '../../../engine/contract/algorithm';
+import type { ProtocolEntry } from '../../../engine/contract/entry';
 import type { Translate } from '../../../engine/i18n/translator';
-import type { Algorithm, Handling, Line, Outcome, Program, Value } from '../../../engine/kernel/algorithm';
 import { type Call, type Code, callsIn } from '../../../engine/kernel/code';
-import type { ProtocolEntry } from '../../../engine/kernel/entry';
 import { actorOf, rewind } from '../../../engine/kernel/run';
 import { nameIn } from '../../../engine/kernel/world';
 import type { AnyTrace } from '../../../engine/runs/any-trace';

@@ -1,4 +1,4 @@
-import type { Algorithm, Handler, Line } from '../../../engine/kernel/algorithm';
+import type { Algorithm, Handler, Line } from '../../../engine/contract/algorithm';
 import type { ProcessId } from '../../../engine/kernel/ids';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
 import { actorOf, arrivalIn } from '../../../engine/kernel/run';

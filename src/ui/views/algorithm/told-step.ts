@@ -1,4 +1,4 @@
-import type { Algorithm, Line } from '../../../engine/kernel/algorithm';
+import type { Algorithm, Line } from '../../../engine/contract/algorithm';
 import { actorOf } from '../../../engine/kernel/run';
 import { at } from '../../../engine/kernel/vector';
 import type { AnyTrace } from '../../../engine/runs/any-trace';

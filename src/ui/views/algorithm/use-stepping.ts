@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { Algorithm, Line } from '../../../engine/kernel/algorithm';
+import type { Algorithm, Line } from '../../../engine/contract/algorithm';
 import type { ProcessId } from '../../../engine/kernel/ids';
 import type { AnyTrace } from '../../../engine/runs/any-trace';
 import { foresee } from '../../../engine/runs/foresee';

@@ -1,8 +1,8 @@
 import { type JSX, useEffect, useRef } from 'react';
 import { createPortal } from 'react-dom';
+import type { Algorithm, Value } from '../../../engine/contract/algorithm';
 import type { Translate } from '../../../engine/i18n/translator';
 import { useWords } from '../../../engine/i18n/use-words';
-import type { Algorithm, Value } from '../../../engine/kernel/algorithm';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { allListings, type Listing } from '../../../engine/story/listing';
 import { usePlayer } from '../../../state/player/use-player';

@@ -1,7 +1,7 @@
 import type { CSSProperties, JSX } from 'react';
+import { booted, type Finding, type Topic } from '../../../engine/contract/answers';
 import type { Translate } from '../../../engine/i18n/translator';
 import { useWords } from '../../../engine/i18n/use-words';
-import { booted, type Finding, type Topic } from '../../../engine/kernel/answers';
 import { textWidth } from '../../../engine/text/text-width';
 import { usePlayerStore } from '../../../state/player/use-player';
 import type { Room } from '../../layout/use-room';

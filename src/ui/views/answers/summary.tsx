@@ -1,6 +1,6 @@
 import type { JSX } from 'react';
+import type { Topic } from '../../../engine/contract/answers';
 import { useWords } from '../../../engine/i18n/use-words';
-import type { Topic } from '../../../engine/kernel/answers';
 import type { Layout } from '../logs/layout';
 import type { Answering } from './use-answers';
 

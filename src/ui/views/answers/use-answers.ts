@@ -1,5 +1,5 @@
 import { use, useMemo, useState } from 'react';
-import { booted, type Impossibility, judgeEnd, originTopics, type Topic } from '../../../engine/kernel/answers';
+import { booted, type Impossibility, judgeEnd, originTopics, type Topic } from '../../../engine/contract/answers';
 import { rewind } from '../../../engine/kernel/run';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { usePresenting } from '../../../state/page/talk/presenting';

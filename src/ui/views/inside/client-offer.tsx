@@ -1,7 +1,7 @@
 import { type JSX, use, useCallback, useState } from 'react';
+import type { JoinRefusal } from '../../../engine/contract/joining';
+import { readSheetView } from '../../../engine/contract/sheet-names';
 import { useWords } from '../../../engine/i18n/use-words';
-import type { JoinRefusal } from '../../../engine/kernel/joining';
-import { readSheetView } from '../../../engine/kernel/sheet-names';
 import { setViewOfRun } from '../../../state/page/chosen-view';
 import { usePageStore } from '../../../state/page/use-page';
 import { usePlayerStore } from '../../../state/player/use-player';

@@ -1,4 +1,4 @@
-import type { Era } from '../../../engine/kernel/story';
+import type { Era } from '../../../engine/contract/story';
 import { eraColour, eraInk } from '../../stage/era-colour';
 
 /** Set them as attributes, so that an exported file has them without a style sheet. */

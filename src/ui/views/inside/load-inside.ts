@@ -1,8 +1,8 @@
+import type { ProtocolEntry } from '../../../engine/contract/entry';
+import type { SheetName } from '../../../engine/contract/sheet-names';
 import type { LanguageTag } from '../../../engine/i18n/languages';
 import { loadTexts } from '../../../engine/i18n/load-texts';
 import { assert } from '../../../engine/kernel/assert';
-import type { ProtocolEntry } from '../../../engine/kernel/entry';
-import type { SheetName } from '../../../engine/kernel/sheet-names';
 import type { Inside } from './sheet';
 
 /** How to load the sheets of each protocol, by its id. The app fills it. */

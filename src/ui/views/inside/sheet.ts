@@ -1,7 +1,7 @@
 import type { ComponentType } from 'react';
+import type { Claim } from '../../../engine/contract/story';
 import type { Instant, ProcessId, StepIndex } from '../../../engine/kernel/ids';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
-import type { Claim } from '../../../engine/kernel/story';
 import type { Trace } from '../../../engine/kernel/trace';
 import type { World } from '../../../engine/kernel/world';
 

@@ -1,5 +1,5 @@
+import type { LogEntry } from '../../../engine/contract/story';
 import type { Translate } from '../../../engine/i18n/translator';
-import type { LogEntry } from '../../../engine/kernel/story';
 import { textWidth } from '../../../engine/text/text-width';
 
 /** The sizes of the texts, in the units of the drawing. A label is always the largest. */

@@ -1,4 +1,4 @@
-import type { LogEntry, LogRow } from '../../../engine/kernel/story';
+import type { LogEntry, LogRow } from '../../../engine/contract/story';
 import { coveredIn, entryIn, lengthOf } from './sheet';
 
 /** One slot, or a fold: the slots from one up to but not including another. They count from 0. */

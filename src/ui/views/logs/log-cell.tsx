@@ -1,8 +1,8 @@
 // biome-ignore-all lint/a11y/noAriaHiddenOnFocusable: these SVG elements take no focus
 import type { JSX } from 'react';
+import type { LogEntry, LogRow } from '../../../engine/contract/story';
 import type { Translate } from '../../../engine/i18n/translator';
 import { useWords } from '../../../engine/i18n/use-words';
-import type { LogEntry, LogRow } from '../../../engine/kernel/story';
 import { cutTo, textWidth } from '../../../engine/text/text-width';
 import { eraColour, eraInk, paintOf } from '../../stage/era-colour';
 import { cellText, commandOf, type Detail, inset, sizes } from './cell-text';

@@ -1,6 +1,6 @@
 import { type CSSProperties, type JSX, type KeyboardEvent, memo, useMemo, useRef, useState } from 'react';
+import type { Claim } from '../../../engine/contract/story';
 import { useWords } from '../../../engine/i18n/use-words';
-import type { Claim } from '../../../engine/kernel/story';
 import type { AnyWorld } from '../../../engine/runs/any-trace';
 import { worldAtPlayhead } from '../../../engine/runs/selectors';
 import type { Player } from '../../../state/player/contract';

@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../../../engine/kernel/entry';
+import type { ProtocolEntry } from '../../../engine/contract/entry';
 import { oncePer } from '../../../engine/kernel/once-per';
 import type { AnyWorld } from '../../../engine/runs/any-trace';
 import { currentTrace } from '../../../engine/runs/selectors';

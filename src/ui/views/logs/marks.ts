@@ -1,5 +1,5 @@
-import type { LogCell } from '../../../engine/kernel/answers';
-import type { Claim } from '../../../engine/kernel/story';
+import type { LogCell } from '../../../engine/contract/answers';
+import type { Claim } from '../../../engine/contract/story';
 import { coveredIn, entryIn, isNamed, type Sheet } from './sheet';
 
 /** For each line of a sheet, the slots that get a ring. */

@@ -1,7 +1,7 @@
 // biome-ignore-all lint/a11y/noAriaHiddenOnFocusable: these SVG elements take no focus
 import type { JSX } from 'react';
+import type { FollowerProgress } from '../../../engine/contract/log-progress';
 import { useWords } from '../../../engine/i18n/use-words';
-import type { FollowerProgress } from '../../../engine/kernel/log-progress';
 import { sizes } from './cell-text';
 import { head, type Layout, progressSize, widthOfAll } from './layout';
 import type { Sheet } from './sheet';

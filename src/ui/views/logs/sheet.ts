@@ -1,5 +1,5 @@
+import type { LogEntry, LogRow, Logs, Place, Story } from '../../../engine/contract/story';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
-import type { LogEntry, LogRow, Logs, Place, Story } from '../../../engine/kernel/story';
 import { nameIn, type Process, positionOf, sidesOf, type World } from '../../../engine/kernel/world';
 
 /** The logs with what the picture says about their servers. */

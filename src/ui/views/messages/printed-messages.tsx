@@ -1,6 +1,6 @@
 import type { CSSProperties, JSX } from 'react';
+import type { Annotator } from '../../../engine/contract/annotator';
 import { useWords } from '../../../engine/i18n/use-words';
-import type { Annotator } from '../../../engine/kernel/annotator';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
 import { chooseLanes } from '../../../engine/messages/choose-lanes';
 import { draw } from '../../../engine/messages/diagram/draw';

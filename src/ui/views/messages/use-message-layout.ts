@@ -1,6 +1,6 @@
 import { use, useCallback, useEffect, useLayoutEffect, useMemo, useReducer } from 'react';
+import type { ProtocolEntry } from '../../../engine/contract/entry';
 import { createTranslator } from '../../../engine/i18n/translator';
-import type { ProtocolEntry } from '../../../engine/kernel/entry';
 import type { StepIndex } from '../../../engine/kernel/ids';
 import { oncePer } from '../../../engine/kernel/once-per';
 import { type Diagram, type Span, spanOfSteps } from '../../../engine/messages/diagram/diagram';

@@ -1,5 +1,5 @@
+import { type Diagram, down, type StateChange } from '../../../engine/contract/diagram';
 import { assert } from '../../../engine/kernel/assert';
-import { type Diagram, down, type StateChange } from '../../../engine/kernel/diagram';
 import type { ProcessId } from '../../../engine/kernel/ids';
 import { oncePer } from '../../../engine/kernel/once-per';
 import { arrowFor } from '../../../engine/story/state-changes';

@@ -1,4 +1,4 @@
-import { type Diagram, type Drawing, type DrawnState, down } from '../../../engine/kernel/diagram';
+import { type Diagram, type Drawing, type DrawnState, down } from '../../../engine/contract/diagram';
 import { excerptOf } from './excerpt';
 import { cheapest } from './geometry';
 import { measureDrawing } from './measure-drawing';

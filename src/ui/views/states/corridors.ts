@@ -1,5 +1,5 @@
+import type { Arrow, Drawing, DrawnState, Span } from '../../../engine/contract/diagram';
 import { assert } from '../../../engine/kernel/assert';
-import type { Arrow, Drawing, DrawnState, Span } from '../../../engine/kernel/diagram';
 
 type Axis = 'columns' | 'rows';
 

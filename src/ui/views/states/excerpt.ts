@@ -1,4 +1,4 @@
-import type { Arrow, Drawing, DrawnState, Span } from '../../../engine/kernel/diagram';
+import type { Arrow, Drawing, DrawnState, Span } from '../../../engine/contract/diagram';
 import { corridorsOf, sideOfLoop } from './corridors';
 
 /**

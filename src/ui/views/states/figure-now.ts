@@ -1,6 +1,6 @@
-import { type Arrow, type DrawnState, down } from '../../../engine/kernel/diagram';
+import { type Arrow, type DrawnState, down } from '../../../engine/contract/diagram';
+import type { Era } from '../../../engine/contract/story';
 import type { ProcessId } from '../../../engine/kernel/ids';
-import type { Era } from '../../../engine/kernel/story';
 import { arrowFor } from '../../../engine/story/state-changes';
 import { newestPaint } from '../../stage/era-colour';
 import type { Point, Size } from './geometry';

@@ -1,5 +1,5 @@
 import type { JSX, SVGProps } from 'react';
-import { type DrawnState, down } from '../../../engine/kernel/diagram';
+import { type DrawnState, down } from '../../../engine/contract/diagram';
 import { eraColour, eraName, paintOf } from '../../stage/era-colour';
 import type { Route } from './detour';
 import type { FigureNow, SeatedToken, StateNow } from './figure-now';

@@ -1,4 +1,4 @@
-import { type Arrow, type Drawing, type DrawnState, down } from '../../../engine/kernel/diagram';
+import { type Arrow, type Drawing, type DrawnState, down } from '../../../engine/contract/diagram';
 import { oncePer } from '../../../engine/kernel/once-per';
 import { textWidth } from '../../../engine/text/text-width';
 import { type Corridor, corridorsOf, isLabelledAbove, sideOfLoop } from './corridors';

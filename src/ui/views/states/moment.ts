@@ -1,7 +1,7 @@
-import type { Diagram } from '../../../engine/kernel/diagram';
+import type { Diagram } from '../../../engine/contract/diagram';
+import type { Era } from '../../../engine/contract/story';
 import type { ProcessId, StepIndex } from '../../../engine/kernel/ids';
 import { worldAfter } from '../../../engine/kernel/run';
-import type { Era } from '../../../engine/kernel/story';
 import { at, lowerBound, slice } from '../../../engine/kernel/vector';
 import { nameIn } from '../../../engine/kernel/world';
 import type { AnyTrace, AnyWorld } from '../../../engine/runs/any-trace';

@@ -1,4 +1,4 @@
-import type { Arrow, Drawing, DrawnState } from '../../../engine/kernel/diagram';
+import type { Arrow, Drawing, DrawnState } from '../../../engine/contract/diagram';
 import { oncePer } from '../../../engine/kernel/once-per';
 import { textWidth } from '../../../engine/text/text-width';
 import { type Corridor, isLabelledAbove, sideOfLoop, stateIn } from './corridors';

@@ -1,6 +1,6 @@
 import type { JSX } from 'react';
+import type { ProtocolEntry } from '../../../engine/contract/entry';
 import { useWords } from '../../../engine/i18n/use-words';
-import type { ProtocolEntry } from '../../../engine/kernel/entry';
 import type { Instant, StepIndex } from '../../../engine/kernel/ids';
 import { stepAt } from '../../../engine/kernel/run';
 import type { AnyTrace } from '../../../engine/runs/any-trace';

@@ -1,4 +1,4 @@
-import type { Diagram, Drawing } from '../../../engine/kernel/diagram';
+import type { Diagram, Drawing } from '../../../engine/contract/diagram';
 import { clearance } from './detour';
 import { cheapest, type Point, type Size, sum } from './geometry';
 import { type Measured, measureDrawing } from './measure-drawing';

@@ -1,6 +1,6 @@
 import type { JSX } from 'react';
+import type { Drawing, DrawnState } from '../../../engine/contract/diagram';
 import { useWords } from '../../../engine/i18n/use-words';
-import type { Drawing, DrawnState } from '../../../engine/kernel/diagram';
 import { Button } from '../../controls';
 import { useKeys } from '../../keys/use-keys';
 import { fullName, type Wording } from './wording';

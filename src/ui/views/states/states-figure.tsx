@@ -1,5 +1,5 @@
+import { type Diagram, type Drawing, down } from '../../../engine/contract/diagram';
 import { assert } from '../../../engine/kernel/assert';
-import { type Diagram, type Drawing, down } from '../../../engine/kernel/diagram';
 import type { RunFigure } from '../../../engine/questions/run-figure';
 import { tell } from '../../../engine/story/telling';
 import { type DrawnFigure, type FigureContext, figureWidth as width } from '../answer-figure';

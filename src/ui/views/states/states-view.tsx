@@ -1,7 +1,7 @@
 import { type JSX, type SVGProps, useMemo, useRef, useState } from 'react';
+import type { DrawnState } from '../../../engine/contract/diagram';
 import type { Translate } from '../../../engine/i18n/translator';
 import { useWords } from '../../../engine/i18n/use-words';
-import type { DrawnState } from '../../../engine/kernel/diagram';
 import type { ProcessId } from '../../../engine/kernel/ids';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { usePlayer } from '../../../state/player/use-player';

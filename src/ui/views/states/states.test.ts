@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { createMachine } from 'xstate';
-import { deathIn } from '../../../engine/kernel/diagram';
+import { deathIn } from '../../../engine/contract/diagram';
 import { diagramOf } from '../../../protocols/shared/diagram';
 import { figureNow } from './figure-now';
 import { around, overlap, stripsOf } from './geometry';

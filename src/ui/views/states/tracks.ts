@@ -1,4 +1,4 @@
-import type { Span } from '../../../engine/kernel/diagram';
+import type { Span } from '../../../engine/contract/diagram';
 import { sum } from './geometry';
 
 /** A column or a row. It grows while a diagram is measured. */

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import type { Diagram } from '../../../engine/kernel/diagram';
+import type { Diagram } from '../../../engine/contract/diagram';
 import type { AnyTrace } from '../../../engine/runs/any-trace';
 import { currentTrace } from '../../../engine/runs/selectors';
 import type { Telling } from '../../../engine/story/telling';

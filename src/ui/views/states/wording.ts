@@ -1,6 +1,6 @@
+import type { Arrow, DrawnState } from '../../../engine/contract/diagram';
 import type { Translate } from '../../../engine/i18n/translator';
 import type { Code } from '../../../engine/kernel/code';
-import type { Arrow, DrawnState } from '../../../engine/kernel/diagram';
 import { ownName, type Speaker } from '../../../engine/story/own-name';
 import { textWidth } from '../../../engine/text/text-width';
 import { cheapest, type Size } from './geometry';

@@ -1,7 +1,7 @@
+import type { Story } from '../../../engine/contract/story';
 import { entries } from '../../../engine/kernel/agenda';
 import type { Instant } from '../../../engine/kernel/ids';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
-import type { Story } from '../../../engine/kernel/story';
 import { slice } from '../../../engine/kernel/vector';
 import type { AnyTrace } from '../../../engine/runs/any-trace';
 import type { Flight, Lane, Scene, Telling } from '../../../engine/story/telling';

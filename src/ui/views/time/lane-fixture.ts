@@ -1,5 +1,5 @@
+import type { Cell, Place } from '../../../engine/contract/story';
 import { instant, processId } from '../../../engine/kernel/ids';
-import type { Cell, Place } from '../../../engine/kernel/story';
 import { vectorOf } from '../../../engine/kernel/vector';
 import type { Lane } from '../../../engine/story/telling';
 import { plainPlace } from '../../../protocols/shared/story';

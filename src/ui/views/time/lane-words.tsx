@@ -1,6 +1,6 @@
 import type { JSX } from 'react';
+import { isDown, isToken, type Place } from '../../../engine/contract/story';
 import { useWords } from '../../../engine/i18n/use-words';
-import { isDown, isToken, type Place } from '../../../engine/kernel/story';
 import { at, slice } from '../../../engine/kernel/vector';
 import type { Lane } from '../../../engine/story/telling';
 import { textWidth } from '../../../engine/text/text-width';

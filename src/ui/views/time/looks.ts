@@ -1,4 +1,4 @@
-import { isDown, isToken, type Place } from '../../../engine/kernel/story';
+import { isDown, isToken, type Place } from '../../../engine/contract/story';
 import { eraColour, eraName, paintOf } from '../../stage/era-colour';
 
 /** How a lane looks. The fill is null for a process that is down. */

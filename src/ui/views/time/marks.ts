@@ -1,7 +1,7 @@
+import { type Cell, isDown, isToken, type Place, type Token } from '../../../engine/contract/story';
 import type { Translate } from '../../../engine/i18n/translator';
 import type { Instant } from '../../../engine/kernel/ids';
 import { oncePer } from '../../../engine/kernel/once-per';
-import { type Cell, isDown, isToken, type Place, type Token } from '../../../engine/kernel/story';
 import { slice } from '../../../engine/kernel/vector';
 import type { Lane } from '../../../engine/story/telling';
 import { textWidth } from '../../../engine/text/text-width';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import type { Place } from '../../../engine/contract/story';
 import { instant, processId, stepIndex } from '../../../engine/kernel/ids';
-import type { Place } from '../../../engine/kernel/story';
 import { emptyVector, vectorOf } from '../../../engine/kernel/vector';
 import { claim, plainPlace } from '../../../protocols/shared/story';
 import { stripOf } from './strip';

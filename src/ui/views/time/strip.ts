@@ -1,5 +1,5 @@
+import { isDown, type Place } from '../../../engine/contract/story';
 import { createTranslator } from '../../../engine/i18n/translator';
-import { isDown, type Place } from '../../../engine/kernel/story';
 import { at, slice } from '../../../engine/kernel/vector';
 import { openScenario } from '../../../engine/runs/opening';
 import type { Registry, ScenarioSource } from '../../../engine/runs/registry';

@@ -1,5 +1,5 @@
+import { interests, type ZnodeChild, type ZnodeTree } from '../../../engine/contract/znodes';
 import { oncePer } from '../../../engine/kernel/once-per';
-import { interests, type ZnodeChild, type ZnodeTree } from '../../../engine/kernel/znodes';
 
 /** A znode, or a gap: one row for several neighbouring siblings. */
 export interface Row {

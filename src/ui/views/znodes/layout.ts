@@ -1,5 +1,5 @@
+import type { TreeServer, Znode, ZnodeTree } from '../../../engine/contract/znodes';
 import type { Translate } from '../../../engine/i18n/translator';
-import type { TreeServer, Znode, ZnodeTree } from '../../../engine/kernel/znodes';
 import { textWidth } from '../../../engine/text/text-width';
 import type { Room } from '../../layout/use-room';
 import { rowWindow, type Viewport } from '../../panels/windowing';

@@ -1,7 +1,7 @@
 import { type KeyboardEvent, memo, use, useEffect, useId, useMemo, useRef, useState } from 'react';
+import type { TreeServer, Znodes, ZnodeTree } from '../../../engine/contract/znodes';
 import { useWords } from '../../../engine/i18n/use-words';
 import type { ProcessId } from '../../../engine/kernel/ids';
-import type { TreeServer, Znodes, ZnodeTree } from '../../../engine/kernel/znodes';
 import { type Room, useRoom } from '../../layout/use-room';
 import { useStoryMeasures } from '../../layout/use-story';
 import { useViewport } from '../../panels/use-viewport';

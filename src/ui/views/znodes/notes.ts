@@ -1,5 +1,5 @@
+import type { Znode, ZnodeCopy, ZnodeNote } from '../../../engine/contract/znodes';
 import type { Translate } from '../../../engine/i18n/translator';
-import type { Znode, ZnodeCopy, ZnodeNote } from '../../../engine/kernel/znodes';
 import { textWidth } from '../../../engine/text/text-width';
 
 /** All texts of the tree have this size, in the units of the drawing. */

@@ -1,7 +1,7 @@
 import type { JSX } from 'react';
+import type { Znodes } from '../../../engine/contract/znodes';
 import { useWords } from '../../../engine/i18n/use-words';
 import { assert } from '../../../engine/kernel/assert';
-import type { Znodes } from '../../../engine/kernel/znodes';
 import { worldOf } from '../../../engine/runs/selectors';
 import { stepAt } from '../../../engine/runs/timeline';
 import type { PrintedView, PrintedViewProps, PrintRequest } from '../../layout/printed-view';

@@ -1,5 +1,5 @@
+import type { Znode, ZnodeCopy, ZnodeTree } from '../../../engine/contract/znodes';
 import { oncePer } from '../../../engine/kernel/once-per';
-import type { Znode, ZnodeCopy, ZnodeTree } from '../../../engine/kernel/znodes';
 import { sceneAt, type ToldRun } from '../../../state/player/story/told-run';
 
 export const isLastScene = (run: ToldRun, step: number): boolean =>

@@ -1,5 +1,5 @@
 import { type JSX, type SVGProps, use } from 'react';
-import type { ZnodeCopy } from '../../../engine/kernel/znodes';
+import type { ZnodeCopy } from '../../../engine/contract/znodes';
 import { eraColour } from '../../stage/era-colour';
 import { checkMark, crossMark, padlock } from '../../stage/pieces';
 import { IsAsking } from '../../stage/ring';

@@ -1,6 +1,6 @@
 import { type HTMLAttributes, type JSX, type ReactNode, useState } from 'react';
+import type { TreeServer } from '../../../engine/contract/znodes';
 import { useWords } from '../../../engine/i18n/use-words';
-import type { TreeServer } from '../../../engine/kernel/znodes';
 import { placeButtons, type Verb } from './edit/place-buttons';
 import { RowButtons } from './edit/row-buttons';
 import type { PlacedRow, TreeLayout } from './layout';

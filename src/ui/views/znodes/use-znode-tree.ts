@@ -1,4 +1,4 @@
-import type { Znodes, ZnodeTree } from '../../../engine/kernel/znodes';
+import type { Znodes, ZnodeTree } from '../../../engine/contract/znodes';
 import type { AnyWorld } from '../../../engine/runs/any-trace';
 import { currentTrace, worldAtPlayhead, worldBefore } from '../../../engine/runs/selectors';
 import type { Player } from '../../../state/player/contract';

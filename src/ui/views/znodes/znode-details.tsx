@@ -1,7 +1,7 @@
 import type { JSX } from 'react';
+import type { ZnodeTree } from '../../../engine/contract/znodes';
 import { useWords } from '../../../engine/i18n/use-words';
 import type { ProcessId } from '../../../engine/kernel/ids';
-import type { ZnodeTree } from '../../../engine/kernel/znodes';
 import { Button, Tabs } from '../../controls';
 
 interface ZnodeDetailsProps {

@@ -1,6 +1,6 @@
 import { type CSSProperties, type JSX, use } from 'react';
+import type { Znodes } from '../../../engine/contract/znodes';
 import { oncePer } from '../../../engine/kernel/once-per';
-import type { Znodes } from '../../../engine/kernel/znodes';
 import { watchedProcess } from '../../../state/player/acts/targets';
 import { toldRun } from '../../../state/player/story/told-run';
 import { usePlayer, useThrottledPlayer } from '../../../state/player/use-player';

@@ -1,7 +1,7 @@
 import { type JSX, use } from 'react';
 import { useStore } from 'zustand';
+import type { LessonTopics } from '../../../../engine/contract/lesson-topics';
 import { useWords } from '../../../../engine/i18n/use-words';
-import type { LessonTopics } from '../../../../engine/kernel/lesson-topics';
 import { numberOf } from '../../../../engine/lessons/contents';
 import type { ListedLesson } from '../../../../engine/lessons/lesson';
 import type { Workshop } from '../../../../state/page/compare/second-run';

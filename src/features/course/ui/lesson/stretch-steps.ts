@@ -1,5 +1,5 @@
+import type { Annotator } from '../../../../engine/contract/annotator';
 import type { Translate } from '../../../../engine/i18n/translator';
-import type { Annotator } from '../../../../engine/kernel/annotator';
 import type { ProtocolTypes } from '../../../../engine/kernel/protocol';
 import { last } from '../../../../engine/kernel/vector';
 import { chooseLanes } from '../../../../engine/messages/choose-lanes';

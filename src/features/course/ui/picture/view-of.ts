@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../../../../engine/kernel/entry';
+import type { ProtocolEntry } from '../../../../engine/contract/entry';
 import { phrasesIn } from '../../../../engine/lessons/blocks';
 import type { Picture } from '../../../../engine/lessons/staging';
 import type { StopText } from '../../../../engine/lessons/stop-text';

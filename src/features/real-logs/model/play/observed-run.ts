@@ -1,5 +1,5 @@
+import { entryOf, type ProtocolEntry } from '../../../../engine/contract/entry';
 import { entries } from '../../../../engine/kernel/agenda';
-import { entryOf, type ProtocolEntry } from '../../../../engine/kernel/entry';
 import { milliseconds, type ProcessId, processId } from '../../../../engine/kernel/ids';
 import { begin, runTo } from '../../../../engine/kernel/run';
 import type { Trace } from '../../../../engine/kernel/trace';

@@ -1,6 +1,6 @@
+import type { Token } from '../../../../engine/contract/story';
 import { duration, type ProcessId } from '../../../../engine/kernel/ids';
 import type { Effect, Protocol, Reaction } from '../../../../engine/kernel/protocol';
-import type { Token } from '../../../../engine/kernel/story';
 import type { PlainProtocol } from '../../../../protocols/shared/plain';
 import { type Said, type State, unknownState } from '../account';
 import type { Chapter } from '../history';

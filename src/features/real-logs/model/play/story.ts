@@ -1,6 +1,6 @@
-import type { Sentence } from '../../../../engine/kernel/describe';
+import type { Claim, Past, Place, Story } from '../../../../engine/contract/story';
 import { oncePer } from '../../../../engine/kernel/once-per';
-import type { Claim, Past, Place, Story } from '../../../../engine/kernel/story';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { last } from '../../../../engine/kernel/vector';
 import { isRunning, type World } from '../../../../engine/kernel/world';
 import { about, claim, news, plainPlace } from '../../../../protocols/shared/story';

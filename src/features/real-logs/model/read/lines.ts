@@ -1,4 +1,4 @@
-import type { Sentence } from '../../../../engine/kernel/describe';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { wideEncodingOf } from '../../../../engine/text/decode-text';
 import { logLimits } from '../limits';
 import { shared } from '../sentences';

@@ -1,6 +1,6 @@
 import { type JSX, useEffect, useState } from 'react';
 import { useWords } from '../../../../engine/i18n/use-words';
-import type { Sentence } from '../../../../engine/kernel/describe';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { type Blanks, hasAnyBlank, type Picture } from '../../../../engine/messages/figure/picture';
 import { Button, Check } from '../../../../ui/controls';
 import { DiagramPreview } from './diagram-preview';

@@ -1,5 +1,5 @@
 import type { Translate } from '../../../../engine/i18n/translator';
-import type { Sentence } from '../../../../engine/kernel/describe';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import type { Picture } from '../../../../engine/messages/figure/picture';
 import { currentTrace } from '../../../../engine/runs/selectors';
 import type { PlayerState } from '../../../../state/player/contract';

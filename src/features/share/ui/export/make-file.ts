@@ -1,6 +1,6 @@
 import type { Translate } from '../../../../engine/i18n/translator';
-import type { Sentence } from '../../../../engine/kernel/describe';
 import type { Facts } from '../../../../engine/kernel/protocol';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { currentTrace } from '../../../../engine/runs/selectors';
 import { runFormats, writeRun } from '../../../../engine/trace-formats/write-run';
 import { fileNameOf } from '../../../../state/page/checking';

@@ -1,6 +1,6 @@
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { useWords } from '../../../../engine/i18n/use-words';
-import type { Sentence } from '../../../../engine/kernel/describe';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { currentState } from '../../../../state/page/current-run';
 import { usePageStore } from '../../../../state/page/use-page';
 import { saveFile } from '../../../../ui/files/save-file';

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import type { Sentence } from '../../../../engine/kernel/describe';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { failed, makeFile, type Source } from './make-file';
 import type { ExportSettings } from './settings';
 

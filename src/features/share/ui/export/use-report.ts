@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import type { Sentence } from '../../../../engine/kernel/describe';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { currentTrace } from '../../../../engine/runs/selectors';
 import type { Block, Blocks } from '../../../../engine/trace-formats/report/blocks';
 import { reportOf } from '../../../../engine/trace-formats/report/report';

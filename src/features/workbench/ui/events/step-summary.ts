@@ -1,7 +1,8 @@
+import type { Portrait } from '../../../../engine/contract/describe';
 import type { Act } from '../../../../engine/kernel/act';
-import type { Portrait, Sentence } from '../../../../engine/kernel/describe';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import type { ProcessEvent, ProtocolTypes } from '../../../../engine/kernel/protocol';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import type { Occurrence, Step } from '../../../../engine/kernel/trace';
 import type { Setup } from '../../../../engine/kernel/world';
 

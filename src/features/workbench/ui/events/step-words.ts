@@ -1,7 +1,8 @@
+import type { OwnTexts } from '../../../../engine/contract/describe';
 import type { Translate } from '../../../../engine/i18n/translator';
 import { unreachable } from '../../../../engine/kernel/assert';
-import type { OwnTexts, Sentence } from '../../../../engine/kernel/describe';
 import type { ProtocolTypes } from '../../../../engine/kernel/protocol';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import type { Step, Trace } from '../../../../engine/kernel/trace';
 import { lowerBound, slice } from '../../../../engine/kernel/vector';
 import { nameIn, type Setup } from '../../../../engine/kernel/world';

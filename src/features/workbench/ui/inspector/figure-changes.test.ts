@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { ProcessFigure } from '../../../../engine/kernel/describe';
+import type { ProcessFigure } from '../../../../engine/contract/describe';
 import { fieldRows, figureChanges, isChanged } from './figure-changes';
 
 const fields = (values: Readonly<Record<string, string>>): ProcessFigure['fields'] =>

@@ -1,4 +1,4 @@
-import type { ProcessFigure } from '../../../../engine/kernel/describe';
+import type { ProcessFigure } from '../../../../engine/contract/describe';
 
 /** One line of the state table. */
 export interface FieldRow {

@@ -1,7 +1,7 @@
-import type { ProtocolEntry } from '../../../../engine/kernel/entry';
+import type { ProtocolEntry } from '../../../../engine/contract/entry';
+import type { Claim } from '../../../../engine/contract/story';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import type { ProtocolTypes } from '../../../../engine/kernel/protocol';
-import type { Claim } from '../../../../engine/kernel/story';
 import { isRunning, type Process, processOf } from '../../../../engine/kernel/world';
 import type { AnyWorld } from '../../../../engine/runs/any-trace';
 import type { Selection } from '../../../../engine/runs/view';

@@ -1,9 +1,9 @@
 import { memo } from 'react';
 import { useStore } from 'zustand';
+import type { ProcessFigure } from '../../../../engine/contract/describe';
+import { lifeOf } from '../../../../engine/contract/story';
 import { useWords } from '../../../../engine/i18n/use-words';
-import type { ProcessFigure } from '../../../../engine/kernel/describe';
 import type { ProcessId } from '../../../../engine/kernel/ids';
-import { lifeOf } from '../../../../engine/kernel/story';
 import { nameIn } from '../../../../engine/kernel/world';
 import { currentTrace, worldAtPlayhead, worldBefore } from '../../../../engine/runs/selectors';
 import { ownName } from '../../../../engine/story/own-name';

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import type { ProcessFigure } from '../../../../engine/kernel/describe';
+import type { ProcessFigure } from '../../../../engine/contract/describe';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import { processOf } from '../../../../engine/kernel/world';
 import type { AnyWorld } from '../../../../engine/runs/any-trace';

@@ -1,6 +1,6 @@
+import type { Portrait } from '../../../../engine/contract/describe';
 import type { Translate } from '../../../../engine/i18n/translator';
 import { unreachable } from '../../../../engine/kernel/assert';
-import type { Portrait } from '../../../../engine/kernel/describe';
 import type { Effect, ProtocolTypes } from '../../../../engine/kernel/protocol';
 import { nameIn, type Setup } from '../../../../engine/kernel/world';
 import { messageLabel } from '../../../../engine/story/message-label';

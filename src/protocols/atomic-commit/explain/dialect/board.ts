@@ -1,4 +1,4 @@
-import type { CardField, StartBoard } from '../../../../engine/kernel/start-board';
+import type { CardField, StartBoard } from '../../../../engine/contract/start-board';
 import { boardOf, namesOf } from '../../../shared/board';
 import type { AtomicCommit, CommitConfig } from '../../model/state';
 import { maxParticipants } from './setup-reader';

@@ -1,4 +1,4 @@
-import type { Dialect, Samples } from '../../../../engine/kernel/dialect';
+import type { Dialect, Samples } from '../../../../engine/contract/dialect';
 import { coordinatorNow } from '../../model/processes';
 import { machineFor, threePhaseCommit, twoPhaseCommit } from '../../model/protocol';
 import type { AtomicCommit } from '../../model/state';

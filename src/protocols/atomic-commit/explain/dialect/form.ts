@@ -1,5 +1,5 @@
+import type { FormField, SetupForm } from '../../../../engine/contract/setup-form';
 import type { Protocol } from '../../../../engine/kernel/protocol';
-import type { FormField, SetupForm } from '../../../../engine/kernel/setup-form';
 import {
   chanceGroup,
   choiceField,

@@ -1,6 +1,7 @@
+import type { VerbHelp } from '../../../../engine/contract/dialect';
 import { unreachable } from '../../../../engine/kernel/assert';
-import type { ReadWords, VerbHelp } from '../../../../engine/kernel/dialect';
 import { processId } from '../../../../engine/kernel/ids';
+import type { ReadWords } from '../../../../engine/kernel/read-result';
 import { fail, helpIn, type Words } from '../../../shared/words';
 import type { CommitRequest } from '../../model/state';
 

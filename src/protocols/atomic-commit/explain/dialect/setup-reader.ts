@@ -1,6 +1,6 @@
-import type { Read } from '../../../../engine/kernel/dialect';
 import { duration, type ProcessId, processId } from '../../../../engine/kernel/ids';
 import type { Rule } from '../../../../engine/kernel/protocol';
+import type { Read } from '../../../../engine/kernel/read-result';
 import type { Setup } from '../../../../engine/kernel/world';
 import {
   checkKeys,

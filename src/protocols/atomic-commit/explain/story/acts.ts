@@ -1,9 +1,9 @@
 import type { Intervention } from '../../../../engine/kernel/act';
-import type { Sentence } from '../../../../engine/kernel/describe';
 import type { ProcessId, StepIndex } from '../../../../engine/kernel/ids';
 import { inFlight } from '../../../../engine/kernel/intervene';
 import type { Facts } from '../../../../engine/kernel/protocol';
 import { arrivalIn, rewind, worldAt } from '../../../../engine/kernel/run';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { at, last, slice } from '../../../../engine/kernel/vector';
 import { nameIn, processOf } from '../../../../engine/kernel/world';
 import { actClaims } from '../../../shared/act-claims';

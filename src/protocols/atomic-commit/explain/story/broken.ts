@@ -1,7 +1,7 @@
 import { waitingMessages } from '../../../../engine/kernel/by-hand';
-import type { Sentence } from '../../../../engine/kernel/describe';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import { actorOf, arrivalIn, newlyBroken } from '../../../../engine/kernel/run';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { slice, toArray } from '../../../../engine/kernel/vector';
 import { hasCutLink, isRunning, nameIn, processOf } from '../../../../engine/kernel/world';
 import { handFired } from '../../../shared/hand-fired';

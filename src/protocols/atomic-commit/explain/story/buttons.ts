@@ -1,4 +1,4 @@
-import type { Buttons } from '../../../../engine/kernel/buttons';
+import type { Buttons } from '../../../../engine/contract/buttons';
 import { buttonText, oneParticipant, requestTo } from '../../../shared/buttons';
 import { coordinatorNow } from '../../model/processes';
 import type { AtomicCommit } from '../../model/state';

@@ -1,7 +1,7 @@
-import type { Sentence } from '../../../../engine/kernel/describe';
+import type { WhatIf } from '../../../../engine/contract/story';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import type { Facts, RuleId } from '../../../../engine/kernel/protocol';
-import type { WhatIf } from '../../../../engine/kernel/story';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { isRunning, nameIn, processOf } from '../../../../engine/kernel/world';
 import { unusual } from '../../../shared/key-sentences';
 import { claim, news } from '../../../shared/story';

@@ -1,7 +1,7 @@
-import type { Cause } from '../../../../engine/kernel/cause';
+import type { Cause } from '../../../../engine/contract/cause';
+import type { Token } from '../../../../engine/contract/story';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import { actorOf, arrivalIn } from '../../../../engine/kernel/run';
-import type { Token } from '../../../../engine/kernel/story';
 import { slice } from '../../../../engine/kernel/vector';
 import { nameIn } from '../../../../engine/kernel/world';
 import { votesCause } from '../../../shared/votes-cause';

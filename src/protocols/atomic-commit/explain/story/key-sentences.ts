@@ -1,5 +1,5 @@
-import type { KeySentences } from '../../../../engine/kernel/key-sentences';
-import type { Claim, StorySentence } from '../../../../engine/kernel/story';
+import type { KeySentences } from '../../../../engine/contract/key-sentences';
+import type { Claim, StorySentence } from '../../../../engine/contract/story';
 import type { Setup } from '../../../../engine/kernel/world';
 import { sharedKeySentences } from '../../../shared/key-sentences';
 import type { AtomicCommit, CommitConfig } from '../../model/state';

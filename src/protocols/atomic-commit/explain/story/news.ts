@@ -1,6 +1,6 @@
+import { wordTerm } from '../../../../engine/contract/word-term';
 import { processId, type StepIndex } from '../../../../engine/kernel/ids';
 import { at } from '../../../../engine/kernel/vector';
-import { wordTerm } from '../../../../engine/kernel/word-term';
 import { nameIn, processOf } from '../../../../engine/kernel/world';
 import { about } from '../../../shared/story';
 import { participantOf } from '../../model/processes';

@@ -1,4 +1,4 @@
-import type { Sentence } from '../../../../engine/kernel/describe';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { last } from '../../../../engine/kernel/vector';
 import { comingMessages } from '../../../shared/receipts/coming-messages';
 import { transactionId } from '../../model/messages';

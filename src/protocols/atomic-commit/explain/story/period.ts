@@ -1,4 +1,4 @@
-import type { Sentence } from '../../../../engine/kernel/describe';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { isRunning, type World } from '../../../../engine/kernel/world';
 import { coordinatorOf, isInDoubt, isParticipant, participantOf, placeOf } from '../../model/processes';
 import type { AtomicCommit } from '../../model/state';

@@ -1,4 +1,4 @@
-import { lifeOf, type Place } from '../../../../engine/kernel/story';
+import { lifeOf, type Place } from '../../../../engine/contract/story';
 import type { World } from '../../../../engine/kernel/world';
 import { placeCache, plainPlace } from '../../../shared/story';
 import type { TransactionId } from '../../model/messages';

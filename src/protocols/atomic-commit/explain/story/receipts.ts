@@ -1,6 +1,6 @@
+import type { Fate, Receipts } from '../../../../engine/contract/receipt';
 import type { ProcessId, StepIndex } from '../../../../engine/kernel/ids';
 import { mapGet, mapSet, type PersistentMap } from '../../../../engine/kernel/persistent-map';
-import type { Fate, Receipts } from '../../../../engine/kernel/receipt';
 import { actorOf } from '../../../../engine/kernel/run';
 import { toArray } from '../../../../engine/kernel/vector';
 import type { ClientRequest } from '../../../../engine/kernel/world';

@@ -1,6 +1,6 @@
-import type { Question } from '../../../../engine/kernel/describe';
+import type { Question } from '../../../../engine/contract/describe';
+import { isEventful } from '../../../../engine/contract/story';
 import type { ProcessId } from '../../../../engine/kernel/ids';
-import { isEventful } from '../../../../engine/kernel/story';
 import { at, slice } from '../../../../engine/kernel/vector';
 import { isRunning, nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { about } from '../../../shared/story';

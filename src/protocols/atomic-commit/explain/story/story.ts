@@ -1,5 +1,5 @@
+import type { Story } from '../../../../engine/contract/story';
 import type { ProcessId } from '../../../../engine/kernel/ids';
-import type { Story } from '../../../../engine/kernel/story';
 import { type CommitProcess, participantOf } from '../../model/processes';
 import type { AtomicCommit } from '../../model/state';
 import { lastActClaims } from './acts';

@@ -1,5 +1,5 @@
+import type { Tally } from '../../../../engine/contract/story';
 import type { ProcessId } from '../../../../engine/kernel/ids';
-import type { Tally } from '../../../../engine/kernel/story';
 import { nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import type { CommitMessage } from '../../model/messages';
 import { coordinatorOf, participantOf, placeOf } from '../../model/processes';

@@ -1,7 +1,7 @@
-import type { Cause } from '../../../../engine/kernel/cause';
+import type { Cause } from '../../../../engine/contract/cause';
+import type { Place } from '../../../../engine/contract/story';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import { actorOf, arrivalIn } from '../../../../engine/kernel/run';
-import type { Place } from '../../../../engine/kernel/story';
 import type { Step } from '../../../../engine/kernel/trace';
 import { at } from '../../../../engine/kernel/vector';
 import type { AtomicCommit } from '../../model/state';

@@ -1,4 +1,4 @@
-import type { Token } from '../../../../engine/kernel/story';
+import type { Token } from '../../../../engine/contract/story';
 import { voteToken } from '../../../shared/story';
 import type { CommitMessage, LocalState } from '../../model/messages';
 import { messageName } from '../label';

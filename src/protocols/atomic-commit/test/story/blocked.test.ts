@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { createTranslator } from '../../../../engine/i18n/translator';
-import type { Sentence } from '../../../../engine/kernel/describe';
 import { instant } from '../../../../engine/kernel/ids';
 import { advanceTo } from '../../../../engine/kernel/run';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { last, toArray } from '../../../../engine/kernel/vector';
 import { tell } from '../../../../engine/story/telling';
 import { commitPerformanceOf } from '../../explain/run-fixture';

@@ -1,6 +1,6 @@
+import { type Claim, isWhatIf } from '../../../../engine/contract/story';
 import { instant, type ProcessId } from '../../../../engine/kernel/ids';
 import { advanceTo, worldAfter, worldAt } from '../../../../engine/kernel/run';
-import { type Claim, isWhatIf } from '../../../../engine/kernel/story';
 import { last, toArray } from '../../../../engine/kernel/vector';
 import { isRunning, processOf } from '../../../../engine/kernel/world';
 import { tryAct } from '../../../shared/test/chaos';

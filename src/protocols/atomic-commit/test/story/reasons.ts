@@ -1,6 +1,6 @@
+import type { Claim } from '../../../../engine/contract/story';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import { actorOf } from '../../../../engine/kernel/run';
-import type { Claim } from '../../../../engine/kernel/story';
 import { at, toArray } from '../../../../engine/kernel/vector';
 import { isRunning, nameIn, processOf } from '../../../../engine/kernel/world';
 import { story } from '../../explain/story/story';

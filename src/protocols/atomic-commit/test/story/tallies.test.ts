@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
+import { together } from '../../../../engine/contract/together';
 import { createTranslator } from '../../../../engine/i18n/translator';
-import type { Sentence } from '../../../../engine/kernel/describe';
 import { stepIndex } from '../../../../engine/kernel/ids';
 import { worldAt } from '../../../../engine/kernel/run';
-import { together } from '../../../../engine/kernel/together';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { commitPerformanceOf } from '../../explain/run-fixture';
 import { story } from '../../explain/story/story';
 

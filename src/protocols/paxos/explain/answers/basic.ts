@@ -1,4 +1,4 @@
-import { type Answers, type Origin, type Report, setupWith, unanswered } from '../../../../engine/kernel/answers';
+import { type Answers, type Origin, type Report, setupWith, unanswered } from '../../../../engine/contract/answers';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import type { Trace } from '../../../../engine/kernel/trace';
 import { isRunning, nameIn, type Setup, type World } from '../../../../engine/kernel/world';

@@ -1,4 +1,4 @@
-import type { Impossibility } from '../../../../engine/kernel/answers';
+import type { Impossibility } from '../../../../engine/contract/answers';
 import { type Held, heldByQuorum, type Instance } from './instance';
 import { say } from './say';
 

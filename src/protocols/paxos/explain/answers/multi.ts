@@ -1,4 +1,4 @@
-import { type Answers, type Finding, type Report, setupWith, unanswered } from '../../../../engine/kernel/answers';
+import { type Answers, type Finding, type Report, setupWith, unanswered } from '../../../../engine/contract/answers';
 import { duration, type ProcessId } from '../../../../engine/kernel/ids';
 import { isRunning, type Setup, type World } from '../../../../engine/kernel/world';
 import { voteIn } from '../../model/multi/slots';

@@ -1,4 +1,4 @@
-import type { Origin, OriginStep } from '../../../../engine/kernel/answers';
+import type { Origin, OriginStep } from '../../../../engine/contract/answers';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import { findPath } from '../../../shared/find-path';
 import { majority } from '../../../shared/quorum';

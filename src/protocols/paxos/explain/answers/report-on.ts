@@ -1,4 +1,4 @@
-import type { Finding, Report, Topic } from '../../../../engine/kernel/answers';
+import type { Finding, Report, Topic } from '../../../../engine/contract/answers';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import type { ProtocolTypes } from '../../../../engine/kernel/protocol';
 import { isRunning, nameIn, processOf, type World } from '../../../../engine/kernel/world';

@@ -1,4 +1,4 @@
-import type { Sentence } from '../../../../engine/kernel/describe';
 import type { Facts } from '../../../../engine/kernel/protocol';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 
 export const say = (key: string, values: Facts = {}): Sentence => ({ id: `paxos.answers.${key}`, values });

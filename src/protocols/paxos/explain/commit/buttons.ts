@@ -1,5 +1,5 @@
+import type { Buttons } from '../../../../engine/contract/buttons';
 import { assert } from '../../../../engine/kernel/assert';
-import type { Buttons } from '../../../../engine/kernel/buttons';
 import type { World } from '../../../../engine/kernel/world';
 import { buttonText, impossible, largestMinority, requestTo } from '../../../shared/buttons';
 import type { PaxosCommit } from '../../model/commit/state';

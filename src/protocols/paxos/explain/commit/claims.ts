@@ -1,7 +1,7 @@
+import { wordTerm } from '../../../../engine/contract/word-term';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import type { Facts } from '../../../../engine/kernel/protocol';
 import { at, last, slice } from '../../../../engine/kernel/vector';
-import { wordTerm } from '../../../../engine/kernel/word-term';
 import { hasCutLink, isRunning, nameIn, processOf } from '../../../../engine/kernel/world';
 import { unusual } from '../../../shared/key-sentences';
 import { about, claim, news } from '../../../shared/story';

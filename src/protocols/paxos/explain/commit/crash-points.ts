@@ -1,4 +1,4 @@
-import type { CrashPhase, CrashTable } from '../../../../engine/kernel/crash-point';
+import type { CrashPhase, CrashTable } from '../../../../engine/contract/crash-point';
 import { reached, sentTo } from '../../../shared/crash-points/progress';
 import type { PaxosCommit } from '../../model/commit/state';
 import { say } from '../story/parts';

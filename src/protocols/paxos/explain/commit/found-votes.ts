@@ -1,6 +1,6 @@
-import type { Cause } from '../../../../engine/kernel/cause';
+import type { Cause } from '../../../../engine/contract/cause';
+import type { Past } from '../../../../engine/contract/story';
 import type { ProcessId } from '../../../../engine/kernel/ids';
-import type { Past } from '../../../../engine/kernel/story';
 import { nameIn } from '../../../../engine/kernel/world';
 import { voteToken } from '../../../shared/story';
 import { votesCause } from '../../../shared/votes-cause';

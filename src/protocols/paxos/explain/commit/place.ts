@@ -1,5 +1,5 @@
-import type { Cell, Place } from '../../../../engine/kernel/story';
-import { lifeOf } from '../../../../engine/kernel/story';
+import type { Cell, Place } from '../../../../engine/contract/story';
+import { lifeOf } from '../../../../engine/contract/story';
 import { isRunning, type World } from '../../../../engine/kernel/world';
 import { placeCache, plainPlace } from '../../../shared/story';
 import type { Decision, PaxosCommit, Value } from '../../model/commit/state';

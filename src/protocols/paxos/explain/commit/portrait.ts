@@ -1,4 +1,4 @@
-import type { ProcessFigure } from '../../../../engine/kernel/describe';
+import type { ProcessFigure } from '../../../../engine/contract/describe';
 import { nameIn, type World } from '../../../../engine/kernel/world';
 import { fieldsOf, figureOf, portraitOf, tag } from '../../../shared/portrait';
 import type { CommitMessage, PaxosCommit, Vote } from '../../model/commit/state';

@@ -1,4 +1,4 @@
-import type { Finding, Question } from '../../../../engine/kernel/describe';
+import type { Finding, Question } from '../../../../engine/contract/describe';
 import type { Facts } from '../../../../engine/kernel/protocol';
 import { isRunning, nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { isTwoPhase } from '../../model/commit/participant';

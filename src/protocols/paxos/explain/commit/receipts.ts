@@ -1,4 +1,4 @@
-import type { Fate, Receipts } from '../../../../engine/kernel/receipt';
+import type { Fate, Receipts } from '../../../../engine/contract/receipt';
 import { toArray } from '../../../../engine/kernel/vector';
 import { type ClientRequest, processOf, type World } from '../../../../engine/kernel/world';
 import { isInReach } from '../../../shared/faults/wait';

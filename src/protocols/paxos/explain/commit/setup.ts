@@ -1,5 +1,5 @@
-import type { Read } from '../../../../engine/kernel/dialect';
 import { duration, processId } from '../../../../engine/kernel/ids';
+import type { Read } from '../../../../engine/kernel/read-result';
 import type { Setup } from '../../../../engine/kernel/world';
 import {
   checkKeys,

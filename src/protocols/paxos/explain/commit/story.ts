@@ -1,4 +1,4 @@
-import type { Story, Token } from '../../../../engine/kernel/story';
+import type { Story, Token } from '../../../../engine/contract/story';
 import { toArray } from '../../../../engine/kernel/vector';
 import { nameIn } from '../../../../engine/kernel/world';
 import { named, voteToken } from '../../../shared/story';

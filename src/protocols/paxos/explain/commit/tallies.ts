@@ -1,5 +1,5 @@
+import type { Tally } from '../../../../engine/contract/story';
 import type { ProcessId } from '../../../../engine/kernel/ids';
-import type { Tally } from '../../../../engine/kernel/story';
 import { isRunning, nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { newestOf } from '../../model/ballots';
 import { isTwoPhase } from '../../model/commit/participant';

@@ -1,5 +1,5 @@
-import type { Problem } from '../../../../engine/kernel/dialect';
-import type { CardField, CardGroup, StartBoard, TypedCard } from '../../../../engine/kernel/start-board';
+import type { CardField, CardGroup, StartBoard, TypedCard } from '../../../../engine/contract/start-board';
+import type { Problem } from '../../../../engine/kernel/read-result';
 import { gap } from '../../../../engine/text/rows/gap';
 import { boardOf, highestOf, namesOf, unlessDefault } from '../../../shared/board';
 import type { MultiPaxos } from '../../model/multi/state';

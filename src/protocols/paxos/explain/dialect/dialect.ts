@@ -1,5 +1,6 @@
-import type { Dialect, Expectation, ReadWords } from '../../../../engine/kernel/dialect';
+import type { Dialect, Expectation } from '../../../../engine/contract/dialect';
 import { ownValue } from '../../../../engine/kernel/own-value';
+import type { ReadWords } from '../../../../engine/kernel/read-result';
 import type { Trace } from '../../../../engine/kernel/trace';
 import { isRunning, processOf, type Setup } from '../../../../engine/kernel/world';
 import { upcoming } from '../../../shared/upcoming';

@@ -1,4 +1,4 @@
-import type { ReadWords } from '../../../../engine/kernel/dialect';
+import type { ReadWords } from '../../../../engine/kernel/read-result';
 import { fail, type Words } from '../../../shared/words';
 import type { PaxosRequest } from '../../model/state';
 

@@ -1,4 +1,4 @@
-import type { LogNotation, ReadLog, TypedLog } from '../../../../engine/kernel/start-board';
+import type { LogNotation, ReadLog, TypedLog } from '../../../../engine/contract/start-board';
 import { cutAt, textOf, tokensIn } from '../../../../engine/text/line-tokens';
 import { isRemark, wordsIn } from '../../../../engine/text/rows/entries';
 import { gap } from '../../../../engine/text/rows/gap';

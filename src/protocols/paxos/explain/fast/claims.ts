@@ -1,10 +1,10 @@
-import type { Sentence } from '../../../../engine/kernel/describe';
+import type { Past, WhatIf } from '../../../../engine/contract/story';
+import { wordTerm } from '../../../../engine/contract/word-term';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import type { Facts } from '../../../../engine/kernel/protocol';
 import { newlyBroken } from '../../../../engine/kernel/run';
-import type { Past, WhatIf } from '../../../../engine/kernel/story';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { at, last, slice } from '../../../../engine/kernel/vector';
-import { wordTerm } from '../../../../engine/kernel/word-term';
 import { isRunning, nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { unusual } from '../../../shared/key-sentences';
 import { about, ifDies } from '../../../shared/story';

@@ -1,4 +1,4 @@
-import type { Diagram } from '../../../../engine/kernel/diagram';
+import type { Diagram } from '../../../../engine/contract/diagram';
 import type { Setup } from '../../../../engine/kernel/world';
 import type { Plan } from '../../../shared/diagram';
 import { machines } from '../../model/fast/protocol';

@@ -1,4 +1,5 @@
-import type { Dialect, Read } from '../../../../engine/kernel/dialect';
+import type { Dialect } from '../../../../engine/contract/dialect';
+import type { Read } from '../../../../engine/kernel/read-result';
 import type { Setup } from '../../../../engine/kernel/world';
 import { checkKeys, type Field, fieldOf, isRecord, oneOf, wholeNumber } from '../../../shared/fields';
 import { machines } from '../../model/fast/protocol';

@@ -1,4 +1,4 @@
-import type { SetupForm } from '../../../../engine/kernel/setup-form';
+import type { SetupForm } from '../../../../engine/contract/setup-form';
 import { configGroup, rulesGroup } from '../../../shared/form';
 import { rules } from '../../model/fast/rules';
 import { board } from '../dialect/board';

@@ -1,4 +1,4 @@
-import type { Story } from '../../../../engine/kernel/story';
+import type { Story } from '../../../../engine/contract/story';
 import { isRunning } from '../../../../engine/kernel/world';
 import type { FastPaxos } from '../../model/fast/state';
 import { withBallotColours } from '../story/ballot-colours';

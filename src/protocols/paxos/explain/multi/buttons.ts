@@ -1,4 +1,4 @@
-import type { Buttons } from '../../../../engine/kernel/buttons';
+import type { Buttons } from '../../../../engine/contract/buttons';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import { last } from '../../../../engine/kernel/vector';
 import type { World } from '../../../../engine/kernel/world';

@@ -1,4 +1,4 @@
-import type { CrashTable } from '../../../../engine/kernel/crash-point';
+import type { CrashTable } from '../../../../engine/contract/crash-point';
 import { toArray } from '../../../../engine/kernel/vector';
 import { logTable } from '../../../shared/crash-points/log-table';
 import { isConfirmed } from '../../../shared/crash-points/progress';

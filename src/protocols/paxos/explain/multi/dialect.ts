@@ -1,4 +1,5 @@
-import type { Dialect, Expectation, ReadWords } from '../../../../engine/kernel/dialect';
+import type { Dialect, Expectation } from '../../../../engine/contract/dialect';
+import type { ReadWords } from '../../../../engine/kernel/read-result';
 import type { Trace } from '../../../../engine/kernel/trace';
 import { slice, toArray } from '../../../../engine/kernel/vector';
 import { nameIn, processOf, type Setup } from '../../../../engine/kernel/world';

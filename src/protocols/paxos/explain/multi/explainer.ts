@@ -1,4 +1,4 @@
-import type { Explainer, Finding } from '../../../../engine/kernel/describe';
+import type { Explainer, Finding } from '../../../../engine/contract/describe';
 import type { Facts } from '../../../../engine/kernel/protocol';
 import { nameIn, type World } from '../../../../engine/kernel/world';
 import { brief } from '../../../shared/answer';

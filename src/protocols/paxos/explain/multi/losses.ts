@@ -1,6 +1,6 @@
-import type { Sentence } from '../../../../engine/kernel/describe';
+import type { Past } from '../../../../engine/contract/story';
 import type { Facts } from '../../../../engine/kernel/protocol';
-import type { Past } from '../../../../engine/kernel/story';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { at, slice } from '../../../../engine/kernel/vector';
 import { nameIn } from '../../../../engine/kernel/world';
 import { unusual } from '../../../shared/key-sentences';

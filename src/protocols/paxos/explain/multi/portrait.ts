@@ -1,4 +1,4 @@
-import type { LogCell, ProcessFigure } from '../../../../engine/kernel/describe';
+import type { LogCell, ProcessFigure } from '../../../../engine/contract/describe';
 import { nameIn, type World } from '../../../../engine/kernel/world';
 import { arrowTo, fieldsOf, figureOf, portraitOf, tag } from '../../../shared/portrait';
 import { textOf } from '../../model/ballots';

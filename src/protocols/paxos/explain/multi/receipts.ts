@@ -1,5 +1,5 @@
-import type { Fate, Receipts } from '../../../../engine/kernel/receipt';
-import type { Past } from '../../../../engine/kernel/story';
+import type { Fate, Receipts } from '../../../../engine/contract/receipt';
+import type { Past } from '../../../../engine/contract/story';
 import type { ClientRequest, World } from '../../../../engine/kernel/world';
 import { comingMessages } from '../../../shared/receipts/coming-messages';
 import { targetWhileWaiting } from '../../../shared/receipts/request-history';

@@ -1,4 +1,4 @@
-import type { Read } from '../../../../engine/kernel/dialect';
+import type { Read } from '../../../../engine/kernel/read-result';
 import type { Setup } from '../../../../engine/kernel/world';
 import { checkKeys, type Field, fieldOf, isRecord, oneOf, readCommon, wholeNumber } from '../../../shared/fields';
 import { rules } from '../../model/multi/rules';

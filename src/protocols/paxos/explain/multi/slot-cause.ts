@@ -1,6 +1,6 @@
-import type { Cause } from '../../../../engine/kernel/cause';
+import type { Cause } from '../../../../engine/contract/cause';
+import type { Past } from '../../../../engine/contract/story';
 import type { Facts } from '../../../../engine/kernel/protocol';
-import type { Past } from '../../../../engine/kernel/story';
 import { nameIn } from '../../../../engine/kernel/world';
 import type { MultiContext, MultiPaxos } from '../../model/multi/state';
 import { say } from '../story/parts';

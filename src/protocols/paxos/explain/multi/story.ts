@@ -1,8 +1,4 @@
-import { unreachable } from '../../../../engine/kernel/assert';
-import { processId } from '../../../../engine/kernel/ids';
-import { mapGet } from '../../../../engine/kernel/persistent-map';
-import type { Facts } from '../../../../engine/kernel/protocol';
-import type { Face } from '../../../../engine/kernel/story';
+import type { Face } from '../../../../engine/contract/story';
 import {
   type Cell,
   lifeOf,
@@ -11,9 +7,13 @@ import {
   type Story,
   type Tally,
   type Token,
-} from '../../../../engine/kernel/story';
+} from '../../../../engine/contract/story';
+import { wordTerm } from '../../../../engine/contract/word-term';
+import { unreachable } from '../../../../engine/kernel/assert';
+import { processId } from '../../../../engine/kernel/ids';
+import { mapGet } from '../../../../engine/kernel/persistent-map';
+import type { Facts } from '../../../../engine/kernel/protocol';
 import { at, last } from '../../../../engine/kernel/vector';
-import { wordTerm } from '../../../../engine/kernel/word-term';
 import { isRunning, nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { unusual } from '../../../shared/key-sentences';
 import { ringOf } from '../../../shared/ring';

@@ -1,5 +1,5 @@
+import { type Era, eraColours, isToken, type Place, type Story } from '../../../../engine/contract/story';
 import type { ProtocolTypes } from '../../../../engine/kernel/protocol';
-import { type Era, eraColours, isToken, type Place, type Story } from '../../../../engine/kernel/story';
 import type { World } from '../../../../engine/kernel/world';
 
 /**

@@ -1,4 +1,4 @@
-import type { Buttons } from '../../../../engine/kernel/buttons';
+import type { Buttons } from '../../../../engine/contract/buttons';
 import { isRunning, type Running, type World } from '../../../../engine/kernel/world';
 import { buttonText, impossible, largestMinority, requestTo } from '../../../shared/buttons';
 import type { Paxos } from '../../model/state';

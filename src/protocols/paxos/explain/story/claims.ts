@@ -1,11 +1,12 @@
+import type { Subject } from '../../../../engine/contract/describe';
+import type { Past, WhatIf } from '../../../../engine/contract/story';
+import { wordTerm } from '../../../../engine/contract/word-term';
 import { isShipped } from '../../../../engine/kernel/code';
-import type { Sentence, Subject } from '../../../../engine/kernel/describe';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import type { Facts } from '../../../../engine/kernel/protocol';
 import { actorOf, worldAt } from '../../../../engine/kernel/run';
-import type { Past, WhatIf } from '../../../../engine/kernel/story';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { at, last, slice } from '../../../../engine/kernel/vector';
-import { wordTerm } from '../../../../engine/kernel/word-term';
 import { isRunning, nameIn, positionOf, processOf, type World } from '../../../../engine/kernel/world';
 import { hasFaultAct } from '../../../shared/act-claims';
 import { unusual } from '../../../shared/key-sentences';

@@ -1,5 +1,5 @@
-import type { Ring } from '../../../../engine/kernel/ring';
-import type { Face } from '../../../../engine/kernel/story';
+import type { Ring } from '../../../../engine/contract/ring';
+import type { Face } from '../../../../engine/contract/story';
 import type { World } from '../../../../engine/kernel/world';
 import { ringOf } from '../../../shared/ring';
 import type { Paxos } from '../../model/state';

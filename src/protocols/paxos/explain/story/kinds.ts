@@ -1,4 +1,4 @@
-import type { Claim as AnyClaim } from '../../../../engine/kernel/story';
+import type { Claim as AnyClaim } from '../../../../engine/contract/story';
 import type { ActKind } from '../../../shared/act-claims';
 
 /** What the story can tell besides plain acts. The tests demand a check against the world for each. */

@@ -1,4 +1,4 @@
-import type { LogEntry, LogRow, Logs } from '../../../../engine/kernel/story';
+import type { LogEntry, LogRow, Logs } from '../../../../engine/contract/story';
 import type { World } from '../../../../engine/kernel/world';
 import { cachedRow } from '../../../shared/story';
 import type { Paxos, Proposal } from '../../model/state';

@@ -1,8 +1,9 @@
-import type { Finding, Sentence } from '../../../../engine/kernel/describe';
+import type { Finding } from '../../../../engine/contract/describe';
+import type { Era, Past, Place, Tally, Token } from '../../../../engine/contract/story';
 import type { ProcessId, StepIndex } from '../../../../engine/kernel/ids';
 import type { Facts, ProtocolTypes } from '../../../../engine/kernel/protocol';
 import { actorOf, arrivalIn, newlyBroken, rewind, worldAt } from '../../../../engine/kernel/run';
-import type { Era, Past, Place, Tally, Token } from '../../../../engine/kernel/story';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { at, last, slice } from '../../../../engine/kernel/vector';
 import { isRunning, nameIn, processOf, type Reached, type World } from '../../../../engine/kernel/world';
 import { actClaims } from '../../../shared/act-claims';

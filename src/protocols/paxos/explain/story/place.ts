@@ -1,6 +1,6 @@
+import { type Cell, lifeOf, type Place } from '../../../../engine/contract/story';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import type { RuleId } from '../../../../engine/kernel/protocol';
-import { type Cell, lifeOf, type Place } from '../../../../engine/kernel/story';
 import type { Process, World } from '../../../../engine/kernel/world';
 import { placeCache, plainPlace } from '../../../shared/story';
 import { mayAccept, textOf } from '../../model/ballots';

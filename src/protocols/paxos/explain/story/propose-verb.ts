@@ -1,5 +1,5 @@
-import type { OwnVerb } from '../../../../engine/kernel/story';
-import type { VerbField } from '../../../../engine/kernel/verb-form';
+import type { OwnVerb } from '../../../../engine/contract/story';
+import type { VerbField } from '../../../../engine/contract/verb-form';
 import { highestBallot, writeRequest } from '../dialect/request-words';
 import { say } from './parts';
 

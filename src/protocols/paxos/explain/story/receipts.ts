@@ -1,5 +1,5 @@
-import type { Fate, Receipts } from '../../../../engine/kernel/receipt';
-import type { Past } from '../../../../engine/kernel/story';
+import type { Fate, Receipts } from '../../../../engine/contract/receipt';
+import type { Past } from '../../../../engine/contract/story';
 import { toArray } from '../../../../engine/kernel/vector';
 import type { World } from '../../../../engine/kernel/world';
 import { comingMessages } from '../../../shared/receipts/coming-messages';

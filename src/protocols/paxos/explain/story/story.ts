@@ -1,5 +1,5 @@
+import type { Story, Tally, Token } from '../../../../engine/contract/story';
 import type { ProcessId } from '../../../../engine/kernel/ids';
-import type { Story, Tally, Token } from '../../../../engine/kernel/story';
 import { toArray } from '../../../../engine/kernel/vector';
 import { isRunning, nameIn, type World } from '../../../../engine/kernel/world';
 import { named } from '../../../shared/story';

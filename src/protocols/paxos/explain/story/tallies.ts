@@ -1,5 +1,5 @@
+import type { Tally } from '../../../../engine/contract/story';
 import type { ProcessId } from '../../../../engine/kernel/ids';
-import type { Tally } from '../../../../engine/kernel/story';
 import { nameIn, type World } from '../../../../engine/kernel/world';
 import { sendersTo } from '../../../shared/upcoming';
 import { quorumsIn } from '../../model/quorums';

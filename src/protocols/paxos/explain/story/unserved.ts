@@ -1,4 +1,4 @@
-import type { Past } from '../../../../engine/kernel/story';
+import type { Past } from '../../../../engine/contract/story';
 import { toArray } from '../../../../engine/kernel/vector';
 import { nameIn, processOf } from '../../../../engine/kernel/world';
 import { unusual } from '../../../shared/key-sentences';

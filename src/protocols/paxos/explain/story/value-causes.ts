@@ -1,4 +1,4 @@
-import type { Cause, CausePart } from '../../../../engine/kernel/cause';
+import type { Cause, CausePart } from '../../../../engine/contract/cause';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import type { Proposal } from '../../model/state';
 import { say } from './parts';

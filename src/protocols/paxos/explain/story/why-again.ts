@@ -1,5 +1,5 @@
+import type { Past } from '../../../../engine/contract/story';
 import type { ProtocolTypes } from '../../../../engine/kernel/protocol';
-import type { Past } from '../../../../engine/kernel/story';
 import { slice } from '../../../../engine/kernel/vector';
 import type { Milestone } from './parts';
 

@@ -1,4 +1,4 @@
-import type { Past, StorySentence } from '../../../../engine/kernel/story';
+import type { Past, StorySentence } from '../../../../engine/contract/story';
 import { toArray } from '../../../../engine/kernel/vector';
 import { nameIn } from '../../../../engine/kernel/world';
 import { isInReach } from '../../../shared/faults/wait';

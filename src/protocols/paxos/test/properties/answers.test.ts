@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { seedsOf } from '../../../../../test/share';
-import { judgeEnd } from '../../../../engine/kernel/answers';
+import { judgeEnd } from '../../../../engine/contract/answers';
 import { effectsAfter, momentsOf } from '../../../shared/test/answers';
 import { answers as basic } from '../../explain/answers/basic';
 import { answers as multi } from '../../explain/answers/multi';

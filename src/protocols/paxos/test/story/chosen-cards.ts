@@ -1,7 +1,7 @@
+import type { Story } from '../../../../engine/contract/story';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import type { ProtocolTypes } from '../../../../engine/kernel/protocol';
 import { actorOf, worldAfter, worldAt } from '../../../../engine/kernel/run';
-import type { Story } from '../../../../engine/kernel/story';
 import type { Trace } from '../../../../engine/kernel/trace';
 import { slice } from '../../../../engine/kernel/vector';
 import { isRunning, type World } from '../../../../engine/kernel/world';

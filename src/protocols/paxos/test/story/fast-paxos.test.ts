@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { isToken } from '../../../../engine/contract/story';
 import { worldAt } from '../../../../engine/kernel/run';
-import { isToken } from '../../../../engine/kernel/story';
 import { toArray } from '../../../../engine/kernel/vector';
 import { shownTally } from '../../../../ui/stage/places-of';
 import { fastPaxosEntry } from '../../entries';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Subject } from '../../../../engine/kernel/describe';
+import type { Subject } from '../../../../engine/contract/describe';
 import { processId } from '../../../../engine/kernel/ids';
 import { explanations } from '../../explain';
 import { portrait } from '../../explain/multi/portrait';

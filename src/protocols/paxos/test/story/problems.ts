@@ -1,8 +1,8 @@
+import { type Claim, isEventful, type Story } from '../../../../engine/contract/story';
 import { createTranslator } from '../../../../engine/i18n/translator';
-import type { Sentence } from '../../../../engine/kernel/describe';
 import type { Facts, ProtocolTypes } from '../../../../engine/kernel/protocol';
 import { rewind, worldAfter, worldAt } from '../../../../engine/kernel/run';
-import { type Claim, isEventful, type Story } from '../../../../engine/kernel/story';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import type { Trace } from '../../../../engine/kernel/trace';
 import { slice } from '../../../../engine/kernel/vector';
 import { silence, speak } from '../../../../engine/story/speech';

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { seedsOf } from '../../../../../test/share';
 import { shippedScenarios } from '../../../../cli/shipped';
-import type { ProtocolEntry } from '../../../../engine/kernel/entry';
+import type { ProtocolEntry } from '../../../../engine/contract/entry';
 import type { ProtocolTypes } from '../../../../engine/kernel/protocol';
 import type { Trace } from '../../../../engine/kernel/trace';
 import { toArray } from '../../../../engine/kernel/vector';

@@ -1,5 +1,5 @@
-import type { Finding, Report } from '../../../../engine/kernel/answers';
-import type { Sentence } from '../../../../engine/kernel/describe';
+import type { Finding, Report } from '../../../../engine/contract/answers';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { isRunning, nameIn, type World } from '../../../../engine/kernel/world';
 import { holds } from '../../model/rules';
 import type { Raft } from '../../model/state';

@@ -1,4 +1,4 @@
-import type { Impossibility, LogCell } from '../../../../engine/kernel/answers';
+import type { Impossibility, LogCell } from '../../../../engine/contract/answers';
 import type { ProcessSetup, Setup } from '../../../../engine/kernel/world';
 import { entriesAfter, lastIndex, termAt } from '../../model/log';
 import type { Raft } from '../../model/state';

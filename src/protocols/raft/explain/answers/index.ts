@@ -1,4 +1,4 @@
-import type { Answers } from '../../../../engine/kernel/answers';
+import type { Answers } from '../../../../engine/contract/answers';
 import type { Raft } from '../../model/state';
 import { ask } from './ask';
 import { impossible } from './impossible';

@@ -1,4 +1,4 @@
-import type { Impossibility, LogCell, Origin, OriginStep } from '../../../../engine/kernel/answers';
+import type { Impossibility, LogCell, Origin, OriginStep } from '../../../../engine/contract/answers';
 import { toArray } from '../../../../engine/kernel/vector';
 import type { ProcessSetup, Setup, World } from '../../../../engine/kernel/world';
 import { majority } from '../../../shared/quorum';

@@ -1,4 +1,4 @@
-import type { CardField, CardGroup, StartBoard } from '../../../../engine/kernel/start-board';
+import type { CardField, CardGroup, StartBoard } from '../../../../engine/contract/start-board';
 import { slice } from '../../../../engine/kernel/vector';
 import { nameIn } from '../../../../engine/kernel/world';
 import { boardOf, highestOf } from '../../../shared/board';

@@ -1,6 +1,6 @@
-import type { Dialect } from '../../../../engine/kernel/dialect';
+import type { Dialect } from '../../../../engine/contract/dialect';
+import { isEventful } from '../../../../engine/contract/story';
 import type { ProcessId } from '../../../../engine/kernel/ids';
-import { isEventful } from '../../../../engine/kernel/story';
 import type { Trace } from '../../../../engine/kernel/trace';
 import { at, slice } from '../../../../engine/kernel/vector';
 import { positionOf, processOf, type World } from '../../../../engine/kernel/world';

@@ -1,4 +1,4 @@
-import type { SetupForm } from '../../../../engine/kernel/setup-form';
+import type { SetupForm } from '../../../../engine/contract/setup-form';
 import { chanceGroup, choiceField, configGroup, numberField, rulesGroup, startField } from '../../../shared/form';
 import { rules } from '../../model/rules';
 import { board } from './board';

@@ -1,7 +1,8 @@
+import type { VerbHelp } from '../../../../engine/contract/dialect';
 import { unreachable } from '../../../../engine/kernel/assert';
-import type { ReadWords, VerbHelp } from '../../../../engine/kernel/dialect';
 import { type ProcessId, processId } from '../../../../engine/kernel/ids';
 import { ownValue } from '../../../../engine/kernel/own-value';
+import type { ReadWords } from '../../../../engine/kernel/read-result';
 import type { Setup } from '../../../../engine/kernel/world';
 import { atEnd, fail, helpIn, processCalled, type Words } from '../../../shared/words';
 import type { Write } from '../../model/commands';

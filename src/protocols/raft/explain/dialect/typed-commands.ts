@@ -1,4 +1,4 @@
-import type { ReadLog } from '../../../../engine/kernel/start-board';
+import type { ReadLog } from '../../../../engine/contract/start-board';
 import type { TypedEntry } from './typed-entries';
 
 type Entry = TypedEntry & { readonly term: string };

@@ -1,5 +1,5 @@
-import type { Sentence } from '../../../../engine/kernel/describe';
-import type { Headings, LogNotation, ReadLogs, TypedLog } from '../../../../engine/kernel/start-board';
+import type { Headings, LogNotation, ReadLogs, TypedLog } from '../../../../engine/contract/start-board';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { cutRemarks, hasGroupedDigits, withoutBullets, wordsIn } from '../../../../engine/text/rows/entries';
 import { gap } from '../../../../engine/text/rows/gap';
 import { withCommandsCompared, withWholeCommands } from './typed-commands';

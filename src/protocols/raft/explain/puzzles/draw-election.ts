@@ -1,5 +1,5 @@
+import type { Dice, Puzzle } from '../../../../engine/contract/puzzle';
 import type { ProcessId } from '../../../../engine/kernel/ids';
-import type { Dice, Puzzle } from '../../../../engine/kernel/puzzle';
 import { nameIn, type Setup } from '../../../../engine/kernel/world';
 import { lastIndex } from '../../model/log';
 import type { Raft } from '../../model/state';

@@ -1,5 +1,5 @@
-import type { Sentence } from '../../../../engine/kernel/describe';
-import type { Dice, Puzzle } from '../../../../engine/kernel/puzzle';
+import type { Dice, Puzzle } from '../../../../engine/contract/puzzle';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { slice } from '../../../../engine/kernel/vector';
 import { nameIn, type Setup } from '../../../../engine/kernel/world';
 import { append, emptyLog } from '../../model/log';

@@ -1,6 +1,6 @@
+import type { Dice } from '../../../../engine/contract/puzzle';
 import type { Act } from '../../../../engine/kernel/act';
 import { duration, type ProcessId } from '../../../../engine/kernel/ids';
-import type { Dice } from '../../../../engine/kernel/puzzle';
 import { begin, extend, intervene } from '../../../../engine/kernel/run';
 import type { Trace } from '../../../../engine/kernel/trace';
 import { toArray } from '../../../../engine/kernel/vector';

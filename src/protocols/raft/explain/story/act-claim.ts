@@ -1,8 +1,8 @@
+import type { Past, StorySentence } from '../../../../engine/contract/story';
 import type { Act } from '../../../../engine/kernel/act';
 import type { ProcessId, StepIndex } from '../../../../engine/kernel/ids';
 import type { Facts } from '../../../../engine/kernel/protocol';
 import { rewind, worldAt } from '../../../../engine/kernel/run';
-import type { Past, StorySentence } from '../../../../engine/kernel/story';
 import type { Step } from '../../../../engine/kernel/trace';
 import { slice } from '../../../../engine/kernel/vector';
 import { isRunning, nameIn, processOf, type World } from '../../../../engine/kernel/world';

@@ -1,9 +1,9 @@
-import type { Sentence } from '../../../../engine/kernel/describe';
+import type { Past } from '../../../../engine/contract/story';
 import type { ProcessId, StepIndex } from '../../../../engine/kernel/ids';
 import { inFlight } from '../../../../engine/kernel/intervene';
 import type { Facts, Violation } from '../../../../engine/kernel/protocol';
 import { actorOf, newlyBroken, worldAt } from '../../../../engine/kernel/run';
-import type { Past } from '../../../../engine/kernel/story';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { at, slice, toArray } from '../../../../engine/kernel/vector';
 import { nameIn, processOf } from '../../../../engine/kernel/world';
 import { handFired } from '../../../shared/hand-fired';

@@ -1,4 +1,4 @@
-import type { Buttons } from '../../../../engine/kernel/buttons';
+import type { Buttons } from '../../../../engine/contract/buttons';
 import { toArray } from '../../../../engine/kernel/vector';
 import type { World } from '../../../../engine/kernel/world';
 import { buttonText, impossible, largestMinority, othersUp, requestTo } from '../../../shared/buttons';

@@ -1,5 +1,5 @@
+import { isEventful, type Past } from '../../../../engine/contract/story';
 import { rewind } from '../../../../engine/kernel/run';
-import { isEventful, type Past } from '../../../../engine/kernel/story';
 import type { Step } from '../../../../engine/kernel/trace';
 import { at, last } from '../../../../engine/kernel/vector';
 import type { World } from '../../../../engine/kernel/world';

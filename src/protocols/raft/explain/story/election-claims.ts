@@ -1,9 +1,9 @@
+import { lifeOf } from '../../../../engine/contract/story';
 import { isShipped } from '../../../../engine/kernel/code';
-import type { Sentence } from '../../../../engine/kernel/describe';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import type { Facts } from '../../../../engine/kernel/protocol';
 import { actorOf, arrivalIn, worldAt } from '../../../../engine/kernel/run';
-import { lifeOf } from '../../../../engine/kernel/story';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { at, slice, toArray } from '../../../../engine/kernel/vector';
 import { hasCutLink, nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { unusual } from '../../../shared/key-sentences';

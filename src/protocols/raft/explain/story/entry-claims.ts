@@ -1,8 +1,8 @@
-import type { Sentence } from '../../../../engine/kernel/describe';
+import type { Past, WhatIf } from '../../../../engine/contract/story';
 import type { ProcessId, RequestId } from '../../../../engine/kernel/ids';
 import type { Facts } from '../../../../engine/kernel/protocol';
 import { arrivalIn, worldAt } from '../../../../engine/kernel/run';
-import type { Past, WhatIf } from '../../../../engine/kernel/story';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { at, toArray } from '../../../../engine/kernel/vector';
 import { nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { unusual } from '../../../shared/key-sentences';

@@ -1,6 +1,6 @@
+import type { NamedEntry } from '../../../../engine/contract/story';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import type { Facts } from '../../../../engine/kernel/protocol';
-import type { NamedEntry } from '../../../../engine/kernel/story';
 import { type Command, type Write, writeIn } from '../../model/commands';
 import type { Position } from '../../model/log';
 import type { RaftRequest } from '../../model/state';

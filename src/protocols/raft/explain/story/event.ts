@@ -1,7 +1,7 @@
-import type { Sentence } from '../../../../engine/kernel/describe';
+import type { Past } from '../../../../engine/contract/story';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import type { RuleId } from '../../../../engine/kernel/protocol';
-import type { Past } from '../../../../engine/kernel/story';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import type { Step } from '../../../../engine/kernel/trace';
 import { toArray } from '../../../../engine/kernel/vector';
 import { nameIn, processOf, type World } from '../../../../engine/kernel/world';

@@ -1,5 +1,5 @@
-import type { Ring } from '../../../../engine/kernel/ring';
-import type { Face, Place } from '../../../../engine/kernel/story';
+import type { Ring } from '../../../../engine/contract/ring';
+import type { Face, Place } from '../../../../engine/contract/story';
 import { nameIn, positionOf, processOf, type World } from '../../../../engine/kernel/world';
 import { ringOf } from '../../../shared/ring';
 import { voteToken } from '../../../shared/story';

@@ -1,5 +1,5 @@
-import type { Sentence } from '../../../../engine/kernel/describe';
-import type { Past } from '../../../../engine/kernel/story';
+import type { Past } from '../../../../engine/contract/story';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { toArray } from '../../../../engine/kernel/vector';
 import { agreeAt, type Log, lastPosition } from '../../model/log';
 import type { Raft, Stable } from '../../model/state';

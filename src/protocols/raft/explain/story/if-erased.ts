@@ -1,5 +1,5 @@
+import type { WhatIf } from '../../../../engine/contract/story';
 import type { ProcessId } from '../../../../engine/kernel/ids';
-import type { WhatIf } from '../../../../engine/kernel/story';
 import { hasCutLink, isRunning, nameIn, type World } from '../../../../engine/kernel/world';
 import { type Log, type Position, termAt } from '../../model/log';
 import type { Raft } from '../../model/state';

@@ -1,4 +1,4 @@
-import type { Claim as AnyClaim } from '../../../../engine/kernel/story';
+import type { Claim as AnyClaim } from '../../../../engine/contract/story';
 import type { World } from '../../../../engine/kernel/world';
 import type { ActKind } from '../../../shared/act-claims';
 import type { Raft } from '../../model/state';

@@ -1,6 +1,6 @@
+import type { LogProgress } from '../../../../engine/contract/log-progress';
+import type { LogEntry, LogRow, Logs } from '../../../../engine/contract/story';
 import { unreachable } from '../../../../engine/kernel/assert';
-import type { LogProgress } from '../../../../engine/kernel/log-progress';
-import type { LogEntry, LogRow, Logs } from '../../../../engine/kernel/story';
 import { nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { cachedRow } from '../../../shared/story';
 import type { Command } from '../../model/commands';

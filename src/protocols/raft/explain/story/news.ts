@@ -1,8 +1,8 @@
-import type { Sentence } from '../../../../engine/kernel/describe';
+import type { Past } from '../../../../engine/contract/story';
 import type { ProcessId, StepIndex } from '../../../../engine/kernel/ids';
 import type { Effect, Facts } from '../../../../engine/kernel/protocol';
 import { arrivalIn, isSave, rewind, worldAt } from '../../../../engine/kernel/run';
-import type { Past } from '../../../../engine/kernel/story';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import type { Step } from '../../../../engine/kernel/trace';
 import { at, toArray } from '../../../../engine/kernel/vector';
 import { nameIn, processOf, type World } from '../../../../engine/kernel/world';

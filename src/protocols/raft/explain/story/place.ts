@@ -1,5 +1,5 @@
-import type { Sentence } from '../../../../engine/kernel/describe';
-import { type Cell, lifeOf, type Place } from '../../../../engine/kernel/story';
+import { type Cell, lifeOf, type Place } from '../../../../engine/contract/story';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { nameIn, type World } from '../../../../engine/kernel/world';
 import { placeCache, plainPlace } from '../../../shared/story';
 import { writeIn } from '../../model/commands';

@@ -1,5 +1,5 @@
-import type { Cause } from '../../../../engine/kernel/cause';
-import { contestRows } from '../../../../engine/kernel/contest';
+import type { Cause } from '../../../../engine/contract/cause';
+import { contestRows } from '../../../../engine/contract/contest';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import { arrivalIn } from '../../../../engine/kernel/run';
 import { nameIn, processOf, type World } from '../../../../engine/kernel/world';

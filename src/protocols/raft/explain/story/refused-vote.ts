@@ -1,4 +1,4 @@
-import { contestRows } from '../../../../engine/kernel/contest';
+import { contestRows } from '../../../../engine/contract/contest';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import type { Facts } from '../../../../engine/kernel/protocol';
 import { arrivalIn } from '../../../../engine/kernel/run';

@@ -1,6 +1,7 @@
-import type { Finding, Sentence } from '../../../../engine/kernel/describe';
+import type { Finding } from '../../../../engine/contract/describe';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import type { Facts, RuleId } from '../../../../engine/kernel/protocol';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { claim, news } from '../../../shared/story';
 import type { Claim, ClaimKind } from './kinds';
 

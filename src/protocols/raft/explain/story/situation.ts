@@ -1,8 +1,8 @@
+import type { WhatIf } from '../../../../engine/contract/story';
 import { isShipped } from '../../../../engine/kernel/code';
-import type { Sentence } from '../../../../engine/kernel/describe';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import { inFlight } from '../../../../engine/kernel/intervene';
-import type { WhatIf } from '../../../../engine/kernel/story';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { hasCutLink, isRunning, nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { unusual } from '../../../shared/key-sentences';
 import { majority } from '../../../shared/quorum';

@@ -1,5 +1,5 @@
-import type { OwnVerb, Story } from '../../../../engine/kernel/story';
-import { wordTerm } from '../../../../engine/kernel/word-term';
+import type { OwnVerb, Story } from '../../../../engine/contract/story';
+import { wordTerm } from '../../../../engine/contract/word-term';
 import { isRunning, nameIn } from '../../../../engine/kernel/world';
 import { everyone, isVoter } from '../../model/members';
 import type { Raft } from '../../model/state';

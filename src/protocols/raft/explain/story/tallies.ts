@@ -1,7 +1,7 @@
-import type { Sentence } from '../../../../engine/kernel/describe';
+import type { Claim, Tally } from '../../../../engine/contract/story';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import { oncePer } from '../../../../engine/kernel/once-per';
-import type { Claim, Tally } from '../../../../engine/kernel/story';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { isRunning, nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { majority } from '../../../shared/quorum';
 import { sendersTo } from '../../../shared/upcoming';

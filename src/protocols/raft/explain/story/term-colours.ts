@@ -1,4 +1,3 @@
-import { oncePer } from '../../../../engine/kernel/once-per';
 import {
   type Coloured,
   eraColours,
@@ -6,7 +5,8 @@ import {
   type Place,
   type Story,
   usualColour,
-} from '../../../../engine/kernel/story';
+} from '../../../../engine/contract/story';
+import { oncePer } from '../../../../engine/kernel/once-per';
 import { at, lowerBound } from '../../../../engine/kernel/vector';
 import type { World } from '../../../../engine/kernel/world';
 import type { Log } from '../../model/log';

@@ -1,5 +1,5 @@
+import type { Token } from '../../../../engine/contract/story';
 import { unreachable } from '../../../../engine/kernel/assert';
-import type { Token } from '../../../../engine/kernel/story';
 import { nameIn, type World } from '../../../../engine/kernel/world';
 import { named, voteToken } from '../../../shared/story';
 import { sendersTo } from '../../../shared/upcoming';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { seedsOf } from '../../../../../test/share';
-import { judgeEnd } from '../../../../engine/kernel/answers';
+import { judgeEnd } from '../../../../engine/contract/answers';
 import { milliseconds } from '../../../../engine/kernel/ids';
 import { begin } from '../../../../engine/kernel/run';
 import { isRunning, processOf } from '../../../../engine/kernel/world';

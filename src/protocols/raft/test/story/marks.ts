@@ -1,7 +1,7 @@
-import type { Sentence } from '../../../../engine/kernel/describe';
+import { isToken, type Past, type Place } from '../../../../engine/contract/story';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import { rewind, worldAfter, worldAt } from '../../../../engine/kernel/run';
-import { isToken, type Past, type Place } from '../../../../engine/kernel/story';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { toArray } from '../../../../engine/kernel/vector';
 import { isRunning, nameIn, type World } from '../../../../engine/kernel/world';
 import { story } from '../../explain/story/story';

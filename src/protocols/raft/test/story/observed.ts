@@ -1,6 +1,6 @@
+import type { Past } from '../../../../engine/contract/story';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import type { Facts } from '../../../../engine/kernel/protocol';
-import type { Past } from '../../../../engine/kernel/story';
 import { toArray } from '../../../../engine/kernel/vector';
 import { isRunning, type World } from '../../../../engine/kernel/world';
 import { lastPosition, membersIn, termAt } from '../../model/log';

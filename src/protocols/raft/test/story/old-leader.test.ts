@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { createTranslator } from '../../../../engine/i18n/translator';
-import type { Sentence } from '../../../../engine/kernel/describe';
 import { inFlight } from '../../../../engine/kernel/intervene';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { toArray } from '../../../../engine/kernel/vector';
 import { tell } from '../../../../engine/story/telling';
 import { raftEntry } from '../../entries';

@@ -1,7 +1,7 @@
+import { type Claim, isEventful, type Past, type Tally } from '../../../../engine/contract/story';
 import { createTranslator } from '../../../../engine/i18n/translator';
-import type { Sentence } from '../../../../engine/kernel/describe';
 import { rewind, worldAfter, worldAt } from '../../../../engine/kernel/run';
-import { type Claim, isEventful, type Past, type Tally } from '../../../../engine/kernel/story';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { slice } from '../../../../engine/kernel/vector';
 import { isRunning, nameIn } from '../../../../engine/kernel/world';
 import { type Speech, silence, speak } from '../../../../engine/story/speech';

@@ -1,5 +1,5 @@
 import { describe } from 'vitest';
-import { entryOf } from '../../../../engine/kernel/entry';
+import { entryOf } from '../../../../engine/contract/entry';
 import { outside } from '../../../shared/test/report';
 import { itReplays, itReports, rowsOfRun, runsIn } from '../../../shared/test/vectors';
 import { raftEntry } from '../../entries';

@@ -1,4 +1,4 @@
-import type { Sentence } from '../../../../engine/kernel/describe';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { isWord } from '../../model/server/four-letter-words';
 import { clipped } from '../overview';
 

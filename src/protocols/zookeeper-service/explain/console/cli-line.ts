@@ -1,5 +1,5 @@
-import type { Sentence } from '../../../../engine/kernel/describe';
 import { ownValue } from '../../../../engine/kernel/own-value';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { halfWidth } from '../../../../engine/text/typed-signs';
 import { meant, type Words } from '../../../shared/words';
 import { optionFormsOf, readCommand, verbNames } from '../../model/shell/commands';

@@ -1,5 +1,5 @@
+import type { Typed } from '../../../../engine/contract/shell';
 import type { ProcessId } from '../../../../engine/kernel/ids';
-import type { Typed } from '../../../../engine/kernel/shell';
 import { nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { halfWidth } from '../../../../engine/text/typed-signs';
 import { isWord } from '../../model/server/four-letter-words';

@@ -1,4 +1,4 @@
-import { shellWords } from '../../../../engine/kernel/shell';
+import { shellWords } from '../../../../engine/contract/shell';
 import { halfWidth } from '../../../../engine/text/typed-signs';
 import { fourLetterWords } from '../../model/server/four-letter-words';
 import { verbNames } from '../../model/shell/commands';

@@ -1,4 +1,4 @@
-import type { Dialect } from '../../../../engine/kernel/dialect';
+import type { Dialect } from '../../../../engine/contract/dialect';
 import type { World } from '../../../../engine/kernel/world';
 import { dialect as ensemble } from '../../../zookeeper/explain/dialect/dialect';
 import { serversIn } from '../../model/servers-only';

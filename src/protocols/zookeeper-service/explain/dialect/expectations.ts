@@ -1,6 +1,7 @@
-import type { Expectation, ReadWords, VerbHelp } from '../../../../engine/kernel/dialect';
+import type { Expectation, VerbHelp } from '../../../../engine/contract/dialect';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import { ownValue } from '../../../../engine/kernel/own-value';
+import type { ReadWords } from '../../../../engine/kernel/read-result';
 import type { Trace } from '../../../../engine/kernel/trace';
 import { toArray } from '../../../../engine/kernel/vector';
 import { nameIn, processOf, type Setup } from '../../../../engine/kernel/world';

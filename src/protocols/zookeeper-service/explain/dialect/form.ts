@@ -1,4 +1,4 @@
-import type { FormField, SetupForm } from '../../../../engine/kernel/setup-form';
+import type { FormField, SetupForm } from '../../../../engine/contract/setup-form';
 import { choiceField, numberField, rulesGroup } from '../../../shared/form';
 import { board } from '../../../zookeeper/explain/dialect/board';
 import { form as ensemble } from '../../../zookeeper/explain/dialect/form';

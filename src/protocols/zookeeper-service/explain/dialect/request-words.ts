@@ -1,5 +1,6 @@
-import type { ReadWords, VerbHelp } from '../../../../engine/kernel/dialect';
+import type { VerbHelp } from '../../../../engine/contract/dialect';
 import { ownValue } from '../../../../engine/kernel/own-value';
+import type { ReadWords } from '../../../../engine/kernel/read-result';
 import type { Setup } from '../../../../engine/kernel/world';
 import { spanIn } from '../../../shared/fields';
 import { atEnd, fail, helpIn, meant, type Words } from '../../../shared/words';

@@ -1,5 +1,5 @@
-import type { Read } from '../../../../engine/kernel/dialect';
 import { milliseconds, type ProcessId, processId } from '../../../../engine/kernel/ids';
+import type { Read } from '../../../../engine/kernel/read-result';
 import { slice } from '../../../../engine/kernel/vector';
 import type { Setup } from '../../../../engine/kernel/world';
 import {

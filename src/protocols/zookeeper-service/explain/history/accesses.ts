@@ -1,4 +1,4 @@
-import type { Access } from '../../../../engine/kernel/access';
+import type { Access } from '../../../../engine/contract/access';
 import type { Trace } from '../../../../engine/kernel/trace';
 import { nameIn } from '../../../../engine/kernel/world';
 import { findNode, type TxnBody } from '../../../zookeeper/model/data/data-tree';

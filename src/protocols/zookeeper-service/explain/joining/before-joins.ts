@@ -1,5 +1,5 @@
-import { commonKeys } from '../../../../engine/kernel/dialect';
-import type { BeforeJoins } from '../../../../engine/kernel/joining';
+import { commonKeys } from '../../../../engine/contract/dialect';
+import type { BeforeJoins } from '../../../../engine/contract/joining';
 import type { Trace } from '../../../../engine/kernel/trace';
 import { toArray } from '../../../../engine/kernel/vector';
 import { processOf } from '../../../../engine/kernel/world';

@@ -1,4 +1,4 @@
-import type { Sentence } from '../../../../engine/kernel/describe';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import type { Trace } from '../../../../engine/kernel/trace';
 import { toArray } from '../../../../engine/kernel/vector';
 import { nameIn, type World } from '../../../../engine/kernel/world';

@@ -1,4 +1,4 @@
-import type { Joining } from '../../../../engine/kernel/joining';
+import type { Joining } from '../../../../engine/contract/joining';
 import { last } from '../../../../engine/kernel/vector';
 import type { World } from '../../../../engine/kernel/world';
 import type { ZooKeeperRequest } from '../../../zookeeper/model/state';

@@ -1,5 +1,5 @@
+import type { JoinPlan, JoinRefusal } from '../../../../engine/contract/joining';
 import type { ProcessId } from '../../../../engine/kernel/ids';
-import type { JoinPlan, JoinRefusal } from '../../../../engine/kernel/joining';
 import { nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { isRecord } from '../../../shared/fields';
 import { leaderKnownTo, placeOf } from '../../../zookeeper/explain/ensemble';

@@ -1,6 +1,6 @@
-import { expectedSentence } from '../../../../engine/kernel/dialect';
+import { expectedSentence } from '../../../../engine/contract/dialect';
+import type { TypedCall } from '../../../../engine/contract/joining';
 import type { ProcessId } from '../../../../engine/kernel/ids';
-import type { TypedCall } from '../../../../engine/kernel/joining';
 import { meant } from '../../../shared/words';
 import { hasEnded } from '../../model/client/state';
 import { clientOf, clientsIn } from '../../model/servers-only';

@@ -1,4 +1,4 @@
-import type { Buttons } from '../../../../engine/kernel/buttons';
+import type { Buttons } from '../../../../engine/contract/buttons';
 import { buttonText, impossible, requestTo } from '../../../shared/buttons';
 import { buttons as ensemble } from '../../../zookeeper/explain/story/buttons';
 import { clientOf, clientsIn, serversIn } from '../../model/servers-only';

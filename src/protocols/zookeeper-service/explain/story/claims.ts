@@ -1,7 +1,7 @@
+import type { Past } from '../../../../engine/contract/story';
 import type { Act } from '../../../../engine/kernel/act';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import { actorOf, arrivalIn, newlyBroken, rewind, worldAt } from '../../../../engine/kernel/run';
-import type { Past } from '../../../../engine/kernel/story';
 import type { Step } from '../../../../engine/kernel/trace';
 import { at } from '../../../../engine/kernel/vector';
 import { nameIn, processOf } from '../../../../engine/kernel/world';

@@ -1,6 +1,6 @@
-import type { Sentence } from '../../../../engine/kernel/describe';
+import { type Face, type Footer, isDown, type Past, type Place } from '../../../../engine/contract/story';
 import { instant, milliseconds } from '../../../../engine/kernel/ids';
-import { type Face, type Footer, isDown, type Past, type Place } from '../../../../engine/kernel/story';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { nameIn, type Process, type World } from '../../../../engine/kernel/world';
 import { clientOf, clientsIn } from '../../model/servers-only';
 import type { Service } from '../../model/state';

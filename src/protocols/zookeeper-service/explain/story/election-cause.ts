@@ -1,4 +1,4 @@
-import type { Cause } from '../../../../engine/kernel/cause';
+import type { Cause } from '../../../../engine/contract/cause';
 import { processOf } from '../../../../engine/kernel/world';
 import { contextOf } from '../../../zookeeper/explain/ensemble';
 import { best } from '../../../zookeeper/explain/story/election-claims';

@@ -1,7 +1,7 @@
+import type { Past } from '../../../../engine/contract/story';
 import { oncePer } from '../../../../engine/kernel/once-per';
 import type { Effect } from '../../../../engine/kernel/protocol';
 import { actorOf, worldAt } from '../../../../engine/kernel/run';
-import type { Past } from '../../../../engine/kernel/story';
 import type { Occurrence, Step } from '../../../../engine/kernel/trace';
 import { at, emptyVector, push, slice, toArray, vectorOf } from '../../../../engine/kernel/vector';
 import type { Setup, World } from '../../../../engine/kernel/world';

@@ -1,7 +1,7 @@
+import type { Face, Past } from '../../../../engine/contract/story';
 import type { ProcessId, RequestId } from '../../../../engine/kernel/ids';
 import type { Facts } from '../../../../engine/kernel/protocol';
 import { arrivalIn } from '../../../../engine/kernel/run';
-import type { Face, Past } from '../../../../engine/kernel/story';
 import { at, toArray } from '../../../../engine/kernel/vector';
 import { nameIn, type World } from '../../../../engine/kernel/world';
 import type { Answer, Call } from '../../model/calls';

@@ -1,5 +1,5 @@
-import type { ElectionPart, KeySentence, KeySentences } from '../../../../engine/kernel/key-sentences';
-import type { Claim } from '../../../../engine/kernel/story';
+import type { ElectionPart, KeySentence, KeySentences } from '../../../../engine/contract/key-sentences';
+import type { Claim } from '../../../../engine/contract/story';
 import type { Setup } from '../../../../engine/kernel/world';
 import {
   awaitsAcks,

@@ -1,4 +1,4 @@
-import type { Claim as AnyClaim } from '../../../../engine/kernel/story';
+import type { Claim as AnyClaim } from '../../../../engine/contract/story';
 import type { ActKind } from '../../../shared/act-claims';
 import type { ClaimKind as EnsembleKind } from '../../../zookeeper/explain/story/kinds';
 

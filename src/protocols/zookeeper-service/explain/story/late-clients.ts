@@ -1,6 +1,6 @@
+import type { Past } from '../../../../engine/contract/story';
 import { oncePer } from '../../../../engine/kernel/once-per';
 import { actorOf, rewind } from '../../../../engine/kernel/run';
-import type { Past } from '../../../../engine/kernel/story';
 import type { Step } from '../../../../engine/kernel/trace';
 import { last } from '../../../../engine/kernel/vector';
 import { nameIn, processOf, type World } from '../../../../engine/kernel/world';

@@ -1,6 +1,6 @@
-import type { Sentence } from '../../../../engine/kernel/describe';
 import { mapEntries } from '../../../../engine/kernel/persistent-map';
 import type { Facts } from '../../../../engine/kernel/protocol';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { nameIn, type World } from '../../../../engine/kernel/world';
 import { findNode } from '../../../zookeeper/model/data/data-tree';
 import { clientOf, clientsIn } from '../../model/servers-only';

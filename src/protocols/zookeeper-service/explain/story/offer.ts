@@ -1,5 +1,5 @@
+import type { WhatIf } from '../../../../engine/contract/story';
 import type { Facts } from '../../../../engine/kernel/protocol';
-import type { WhatIf } from '../../../../engine/kernel/story';
 import { nameIn, type Process, type World } from '../../../../engine/kernel/world';
 import { findNode } from '../../../zookeeper/model/data/data-tree';
 import { withoutChroot } from '../../model/client/paths';

@@ -1,4 +1,4 @@
-import type { Receipt } from '../../../../engine/kernel/receipt';
+import type { Receipt } from '../../../../engine/contract/receipt';
 import { actorOf, arrivalIn } from '../../../../engine/kernel/run';
 import type { Step } from '../../../../engine/kernel/trace';
 import { foldSteps } from '../../../shared/receipts/fold-steps';

@@ -1,5 +1,5 @@
+import { lifeOf, type Place } from '../../../../engine/contract/story';
 import { oncePer } from '../../../../engine/kernel/once-per';
-import { lifeOf, type Place } from '../../../../engine/kernel/story';
 import { isRunning, nameIn, type Process, type World } from '../../../../engine/kernel/world';
 import { placeCache, plainPlace } from '../../../shared/story';
 import { place as ensemblePlace } from '../../../zookeeper/explain/story/place';

@@ -1,7 +1,7 @@
-import type { Sentence } from '../../../../engine/kernel/describe';
+import type { Fate, Receipts, Truth } from '../../../../engine/contract/receipt';
+import type { Past } from '../../../../engine/contract/story';
 import type { StepIndex } from '../../../../engine/kernel/ids';
-import type { Fate, Receipts, Truth } from '../../../../engine/kernel/receipt';
-import type { Past } from '../../../../engine/kernel/story';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import type { ClientRequest } from '../../../../engine/kernel/world';
 import { isInReach } from '../../../shared/faults/wait';
 import { comingMessages } from '../../../shared/receipts/coming-messages';

@@ -1,5 +1,5 @@
-import type { Sentence } from '../../../../engine/kernel/describe';
 import type { Facts } from '../../../../engine/kernel/protocol';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import type { World } from '../../../../engine/kernel/world';
 import type { Running } from '../../model/recipes/program';
 import type { Service } from '../../model/state';

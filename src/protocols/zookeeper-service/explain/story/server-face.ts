@@ -1,5 +1,5 @@
+import type { Face, Past, Place } from '../../../../engine/contract/story';
 import { milliseconds } from '../../../../engine/kernel/ids';
-import type { Face, Past, Place } from '../../../../engine/kernel/story';
 import { at, last } from '../../../../engine/kernel/vector';
 import type { Running, World } from '../../../../engine/kernel/world';
 import { face as ensembleFace } from '../../../zookeeper/explain/story/face';

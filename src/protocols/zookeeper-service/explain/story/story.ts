@@ -1,6 +1,6 @@
-import type { Ring } from '../../../../engine/kernel/ring';
-import type { Story } from '../../../../engine/kernel/story';
-import { wordTerm } from '../../../../engine/kernel/word-term';
+import type { Ring } from '../../../../engine/contract/ring';
+import type { Story } from '../../../../engine/contract/story';
+import { wordTerm } from '../../../../engine/contract/word-term';
 import { nameIn, type Process, processOf, type Running, type World } from '../../../../engine/kernel/world';
 import { ringOf } from '../../../shared/ring';
 import { ring as ensembleRing } from '../../../zookeeper/explain/story/face';

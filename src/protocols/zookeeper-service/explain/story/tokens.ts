@@ -1,4 +1,4 @@
-import type { Token } from '../../../../engine/kernel/story';
+import type { Token } from '../../../../engine/contract/story';
 import type { World } from '../../../../engine/kernel/world';
 import { tokens as ensembleTokens } from '../../../zookeeper/explain/story/tokens';
 import { epochOf, shortZxid } from '../../../zookeeper/model/zxid';

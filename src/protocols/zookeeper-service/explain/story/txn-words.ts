@@ -1,4 +1,4 @@
-import type { Sentence } from '../../../../engine/kernel/describe';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { nameIn, type World } from '../../../../engine/kernel/world';
 import { isSessionWrite } from '../../../zookeeper/explain/story/fate';
 import { commandOf } from '../../../zookeeper/explain/story/logs';

@@ -1,7 +1,7 @@
-import type { Sentence } from '../../../../engine/kernel/describe';
 import type { Instant } from '../../../../engine/kernel/ids';
 import { mapGet } from '../../../../engine/kernel/persistent-map';
 import type { Facts } from '../../../../engine/kernel/protocol';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { at, slice } from '../../../../engine/kernel/vector';
 import { nameIn, processOf } from '../../../../engine/kernel/world';
 import { findNode, type TxnBody } from '../../../zookeeper/model/data/data-tree';

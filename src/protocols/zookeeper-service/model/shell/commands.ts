@@ -1,5 +1,5 @@
-import type { ReadWords } from '../../../../engine/kernel/dialect';
 import { type ProcessId, processId } from '../../../../engine/kernel/ids';
+import type { ReadWords } from '../../../../engine/kernel/read-result';
 import { fail, meant, type Words } from '../../../shared/words';
 import { type Acl, type Data, openAcl } from '../../../zookeeper/model/data/data-tree';
 import { configPath } from '../../../zookeeper/model/data/znode-path';

@@ -1,6 +1,6 @@
 import { type JSX, useMemo } from 'react';
+import { isToken, type Place } from '../../../../engine/contract/story';
 import { useWords } from '../../../../engine/i18n/use-words';
-import { isToken, type Place } from '../../../../engine/kernel/story';
 import type { Trace } from '../../../../engine/kernel/trace';
 import { currentTrace } from '../../../../engine/runs/selectors';
 import { textWidth } from '../../../../engine/text/text-width';

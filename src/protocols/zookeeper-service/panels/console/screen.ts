@@ -1,7 +1,7 @@
-import type { ProtocolEntry } from '../../../../engine/kernel/entry';
+import type { ProtocolEntry } from '../../../../engine/contract/entry';
+import type { Shell } from '../../../../engine/contract/shell';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import type { ProtocolTypes } from '../../../../engine/kernel/protocol';
-import type { Shell } from '../../../../engine/kernel/shell';
 import { processOf } from '../../../../engine/kernel/world';
 import type { AnyTrace } from '../../../../engine/runs/any-trace';
 import { joinedClients } from '../../../../engine/runs/joined-clients';

@@ -1,5 +1,5 @@
+import type { Claim } from '../../../../engine/contract/story';
 import { mapSize } from '../../../../engine/kernel/persistent-map';
-import type { Claim } from '../../../../engine/kernel/story';
 import type { Process, World } from '../../../../engine/kernel/world';
 import { sheetFor as ensembleSheetFor, type KindsOfSheets, sheetIn } from '../../../zookeeper/panels/inside/sheet-for';
 import type { ClaimKind } from '../../explain/story/kinds';

@@ -1,4 +1,4 @@
-import type { Problem } from '../../../../engine/kernel/dialect';
+import type { Problem } from '../../../../engine/kernel/read-result';
 import type { Setup } from '../../../../engine/kernel/world';
 import { isRecord } from '../../../shared/fields';
 import { defaults } from '../../../zookeeper/explain/dialect/setup-reader';

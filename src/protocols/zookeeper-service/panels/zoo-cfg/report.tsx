@@ -1,6 +1,6 @@
 import type { JSX } from 'react';
+import { expectedSentence } from '../../../../engine/contract/dialect';
 import { useWords } from '../../../../engine/i18n/use-words';
-import { expectedSentence } from '../../../../engine/kernel/dialect';
 import { serverName } from '../../../zookeeper/explain/dialect/server-names';
 import { clipped } from '../../explain/overview';
 import { isStandalone } from '../../model/tree/members';

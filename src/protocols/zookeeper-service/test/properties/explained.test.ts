@@ -1,9 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { shareOf } from '../../../../../test/share';
+import type { Subject } from '../../../../engine/contract/describe';
+import { isEventful } from '../../../../engine/contract/story';
 import { hasText } from '../../../../engine/i18n/translator';
-import type { Sentence, Subject } from '../../../../engine/kernel/describe';
 import { rewind, worldAfter, worldAt } from '../../../../engine/kernel/run';
-import { isEventful } from '../../../../engine/kernel/story';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import type { Step } from '../../../../engine/kernel/trace';
 import { slice, toArray } from '../../../../engine/kernel/vector';
 import { facesIn } from '../../../../engine/story/faces-in';

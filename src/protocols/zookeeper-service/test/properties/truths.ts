@@ -1,7 +1,7 @@
-import type { Sentence } from '../../../../engine/kernel/describe';
+import type { Claim } from '../../../../engine/contract/story';
 import type { Facts } from '../../../../engine/kernel/protocol';
 import { rewind, worldAt } from '../../../../engine/kernel/run';
-import type { Claim } from '../../../../engine/kernel/story';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { toArray } from '../../../../engine/kernel/vector';
 import { nameIn, type World } from '../../../../engine/kernel/world';
 import { tell } from '../../../../engine/story/telling';

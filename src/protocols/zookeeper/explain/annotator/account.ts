@@ -1,7 +1,8 @@
-import type { StepAccount } from '../../../../engine/kernel/annotator';
-import type { Portrait, Sentence } from '../../../../engine/kernel/describe';
+import type { StepAccount } from '../../../../engine/contract/annotator';
+import type { Portrait } from '../../../../engine/contract/describe';
 import type { Facts } from '../../../../engine/kernel/protocol';
 import { arrivalIn } from '../../../../engine/kernel/run';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { nameIn } from '../../../../engine/kernel/world';
 import { type DeedWithFacts, deedsIn, deedTextId } from '../../../shared/narration';
 import type { Switch } from '../../model/rules';

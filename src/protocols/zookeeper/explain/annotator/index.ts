@@ -1,4 +1,4 @@
-import type { Annotator } from '../../../../engine/kernel/annotator';
+import type { Annotator } from '../../../../engine/contract/annotator';
 import type { ZooKeeper } from '../../model/state';
 import { portrait } from '../portrait';
 import { accountOf } from './account';

@@ -1,4 +1,4 @@
-import type { LaneMark } from '../../../../engine/kernel/annotator';
+import type { LaneMark } from '../../../../engine/contract/annotator';
 import type { Facts } from '../../../../engine/kernel/protocol';
 import { type DeedWithFacts, deedsIn } from '../../../shared/narration';
 import { readable } from '../narrate';

@@ -1,7 +1,7 @@
-import type { Sentence } from '../../../../engine/kernel/describe';
 import { processId } from '../../../../engine/kernel/ids';
 import type { Facts } from '../../../../engine/kernel/protocol';
 import { arrivalIn } from '../../../../engine/kernel/run';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { nameIn } from '../../../../engine/kernel/world';
 import { type DeedWithFacts, deedsIn } from '../../../shared/narration';
 import { supportersOfProposal } from '../../model/election/election';

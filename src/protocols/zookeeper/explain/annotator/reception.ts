@@ -1,4 +1,4 @@
-import type { Reception } from '../../../../engine/kernel/annotator';
+import type { Reception } from '../../../../engine/contract/annotator';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import { arrivalIn } from '../../../../engine/kernel/run';
 import { deedsIn } from '../../../shared/narration';

@@ -1,4 +1,4 @@
-import type { StepContext } from '../../../../engine/kernel/annotator';
+import type { StepContext } from '../../../../engine/contract/annotator';
 import { arrivalIn } from '../../../../engine/kernel/run';
 import { at } from '../../../../engine/kernel/vector';
 import { processOf } from '../../../../engine/kernel/world';

@@ -1,7 +1,7 @@
-import { type Finding, type Report, type Topic, unanswered } from '../../../../engine/kernel/answers';
-import type { Sentence } from '../../../../engine/kernel/describe';
+import { type Finding, type Report, type Topic, unanswered } from '../../../../engine/contract/answers';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import type { ProtocolTypes } from '../../../../engine/kernel/protocol';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { isRunning, nameIn, type World } from '../../../../engine/kernel/world';
 import type { ServerContext, ZooKeeper } from '../../model/state';
 import { shortZxid } from '../../model/zxid';

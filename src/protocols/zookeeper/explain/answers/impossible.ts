@@ -1,4 +1,4 @@
-import type { Impossibility, LogCell } from '../../../../engine/kernel/answers';
+import type { Impossibility, LogCell } from '../../../../engine/contract/answers';
 import { toArray } from '../../../../engine/kernel/vector';
 import type { ProcessSetup, Setup } from '../../../../engine/kernel/world';
 import type { ZooKeeper } from '../../model/state';

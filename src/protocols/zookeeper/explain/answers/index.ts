@@ -1,4 +1,4 @@
-import type { Answers } from '../../../../engine/kernel/answers';
+import type { Answers } from '../../../../engine/contract/answers';
 import type { ZooKeeper } from '../../model/state';
 import { ask, noFacts } from './ask';
 import { impossible } from './impossible';

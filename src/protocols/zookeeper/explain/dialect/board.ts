@@ -1,5 +1,5 @@
+import type { CardField, CardGroup, StartBoard, TypedCard } from '../../../../engine/contract/start-board';
 import type { ProcessId } from '../../../../engine/kernel/ids';
-import type { CardField, CardGroup, StartBoard, TypedCard } from '../../../../engine/kernel/start-board';
 import { slice } from '../../../../engine/kernel/vector';
 import { boardOf, highestOf, unlessDefault } from '../../../shared/board';
 import { entriesOf as loggedIn } from '../../model/data/log-files';

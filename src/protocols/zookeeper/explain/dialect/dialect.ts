@@ -1,4 +1,4 @@
-import type { Dialect } from '../../../../engine/kernel/dialect';
+import type { Dialect } from '../../../../engine/contract/dialect';
 import type { ZooKeeper } from '../../model/state';
 import { isLeaving, leaderOf, placeOf } from '../ensemble';
 import { writeRequest } from '../request-text';

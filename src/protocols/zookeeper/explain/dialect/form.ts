@@ -1,4 +1,4 @@
-import type { FormField, SetupForm } from '../../../../engine/kernel/setup-form';
+import type { FormField, SetupForm } from '../../../../engine/contract/setup-form';
 import { chanceGroup, choiceField, configGroup, numberField, rulesGroup, startField } from '../../../shared/form';
 import { zookeeper } from '../../model/protocol';
 import { board } from './board';

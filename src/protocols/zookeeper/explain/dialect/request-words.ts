@@ -1,5 +1,6 @@
-import type { ReadWords, VerbHelp } from '../../../../engine/kernel/dialect';
+import type { VerbHelp } from '../../../../engine/contract/dialect';
 import { ownValue } from '../../../../engine/kernel/own-value';
+import type { ReadWords } from '../../../../engine/kernel/read-result';
 import { fail, helpIn, type Words } from '../../../shared/words';
 import type { ZooKeeperRequest } from '../../model/state';
 

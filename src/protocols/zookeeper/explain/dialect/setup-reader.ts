@@ -1,5 +1,5 @@
-import type { Read } from '../../../../engine/kernel/dialect';
 import { duration, type ProcessId, processId } from '../../../../engine/kernel/ids';
+import type { Read } from '../../../../engine/kernel/read-result';
 import type { ProcessSetup, Setup } from '../../../../engine/kernel/world';
 import {
   anyNumber,

@@ -1,5 +1,5 @@
-import type { Sentence } from '../../../../engine/kernel/describe';
-import type { Headings, LogNotation, ReadLog, ReadLogs, TypedLog } from '../../../../engine/kernel/start-board';
+import type { Headings, LogNotation, ReadLog, ReadLogs, TypedLog } from '../../../../engine/contract/start-board';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { cutAt, flat, textOf, tokensIn } from '../../../../engine/text/line-tokens';
 import { cutRemarks, hasGroupedDigits, isEntry, withoutBullets, wordsIn } from '../../../../engine/text/rows/entries';
 import { lastCounter, parseZxid, shortZxid } from '../../model/zxid';

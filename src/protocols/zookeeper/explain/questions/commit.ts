@@ -1,5 +1,5 @@
+import type { Finding } from '../../../../engine/contract/describe';
 import { unordered } from '../../../../engine/kernel/agenda';
-import type { Finding } from '../../../../engine/kernel/describe';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import { at, lowerBound } from '../../../../engine/kernel/vector';
 import type { World } from '../../../../engine/kernel/world';

@@ -1,4 +1,4 @@
-import type { Finding } from '../../../../engine/kernel/describe';
+import type { Finding } from '../../../../engine/contract/describe';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import { quoteRule } from '../../../shared/answer';
 import { hasEpochQuorum } from '../../model/leader-role';

@@ -1,4 +1,4 @@
-import type { Finding } from '../../../../engine/kernel/describe';
+import type { Finding } from '../../../../engine/contract/describe';
 import { mapGet, mapSize } from '../../../../engine/kernel/persistent-map';
 import { actorOf, worldAt } from '../../../../engine/kernel/run';
 import type { ClientRequest, Outcome } from '../../../../engine/kernel/world';

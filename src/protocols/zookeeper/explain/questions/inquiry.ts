@@ -1,9 +1,10 @@
+import type { Finding } from '../../../../engine/contract/describe';
 import { type InFlight, unordered } from '../../../../engine/kernel/agenda';
-import type { Finding, Sentence } from '../../../../engine/kernel/describe';
 import type { Instant, ProcessId, StepIndex } from '../../../../engine/kernel/ids';
 import { inFlight } from '../../../../engine/kernel/intervene';
 import type { Effect, Facts } from '../../../../engine/kernel/protocol';
 import { actorOf, stepAt } from '../../../../engine/kernel/run';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import type { Step, Trace } from '../../../../engine/kernel/trace';
 import { at } from '../../../../engine/kernel/vector';
 import { isRunning, nameIn, positionOf, processOf, type World } from '../../../../engine/kernel/world';

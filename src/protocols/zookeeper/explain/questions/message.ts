@@ -1,5 +1,5 @@
+import type { Finding, Question } from '../../../../engine/contract/describe';
 import type { InFlight } from '../../../../engine/kernel/agenda';
-import type { Finding, Question } from '../../../../engine/kernel/describe';
 import type { MessageId, ProcessId, StepIndex } from '../../../../engine/kernel/ids';
 import { findInFlight } from '../../../../engine/kernel/intervene';
 import { at } from '../../../../engine/kernel/vector';

@@ -1,4 +1,4 @@
-import type { Finding } from '../../../../engine/kernel/describe';
+import type { Finding } from '../../../../engine/contract/describe';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import { worldAt } from '../../../../engine/kernel/run';
 import type { Step } from '../../../../engine/kernel/trace';

@@ -1,4 +1,4 @@
-import type { Finding, Question, Subject } from '../../../../engine/kernel/describe';
+import type { Finding, Question, Subject } from '../../../../engine/contract/describe';
 import { processId } from '../../../../engine/kernel/ids';
 import { worldAt } from '../../../../engine/kernel/run';
 import type { Trace } from '../../../../engine/kernel/trace';

@@ -1,5 +1,5 @@
+import type { Explainer, Finding, Question, Subject } from '../../../../engine/contract/describe';
 import { unreachable } from '../../../../engine/kernel/assert';
-import type { Explainer, Finding, Question, Subject } from '../../../../engine/kernel/describe';
 import type { ProcessId, RequestId } from '../../../../engine/kernel/ids';
 import type { Facts } from '../../../../engine/kernel/protocol';
 import { at, last, slice } from '../../../../engine/kernel/vector';

@@ -1,4 +1,4 @@
-import type { Finding } from '../../../../engine/kernel/describe';
+import type { Finding } from '../../../../engine/contract/describe';
 import type { Step } from '../../../../engine/kernel/trace';
 import { slice } from '../../../../engine/kernel/vector';
 import type { ClientRequest, Outcome } from '../../../../engine/kernel/world';

@@ -1,9 +1,9 @@
+import type { Past } from '../../../../engine/contract/story';
 import type { Act } from '../../../../engine/kernel/act';
-import type { Sentence } from '../../../../engine/kernel/describe';
 import type { ProcessId, StepIndex } from '../../../../engine/kernel/ids';
 import { inFlight } from '../../../../engine/kernel/intervene';
 import { rewind, worldAt } from '../../../../engine/kernel/run';
-import type { Past } from '../../../../engine/kernel/story';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import type { Step } from '../../../../engine/kernel/trace';
 import { last, slice, toArray } from '../../../../engine/kernel/vector';
 import { isRunning, nameIn, processOf, type World } from '../../../../engine/kernel/world';

@@ -1,6 +1,6 @@
+import type { Token } from '../../../../engine/contract/story';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import { oncePer } from '../../../../engine/kernel/once-per';
-import type { Token } from '../../../../engine/kernel/story';
 import { nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import type { Vote } from '../../model/messages';
 import { isQuorum } from '../../model/quorum-verifier';

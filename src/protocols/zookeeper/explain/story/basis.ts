@@ -1,5 +1,5 @@
-import type { Sentence } from '../../../../engine/kernel/describe';
 import type { RuleId } from '../../../../engine/kernel/protocol';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import type { Setup } from '../../../../engine/kernel/world';
 import type { Switch } from '../../model/rules';
 import type { ZooKeeper } from '../../model/state';

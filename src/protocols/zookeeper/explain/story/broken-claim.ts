@@ -1,7 +1,7 @@
-import type { Sentence } from '../../../../engine/kernel/describe';
+import type { Claim, Past } from '../../../../engine/contract/story';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import { newlyBroken, worldAt } from '../../../../engine/kernel/run';
-import type { Claim, Past } from '../../../../engine/kernel/story';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { toArray } from '../../../../engine/kernel/vector';
 import { nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { about, alarm, claim } from '../../../shared/story';

@@ -1,4 +1,4 @@
-import type { Buttons } from '../../../../engine/kernel/buttons';
+import type { Buttons } from '../../../../engine/contract/buttons';
 import { buttonText, impossible, largestMinority, othersUp } from '../../../shared/buttons';
 import { isQuorum } from '../../model/quorum-verifier';
 import type { ZooKeeper } from '../../model/state';

@@ -1,4 +1,4 @@
-import type { Cause } from '../../../../engine/kernel/cause';
+import type { Cause } from '../../../../engine/contract/cause';
 import { isShipped } from '../../../../engine/kernel/code';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import { processOf, type World } from '../../../../engine/kernel/world';

@@ -1,6 +1,6 @@
+import { isEventful, type Past } from '../../../../engine/contract/story';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import { rewind, worldAt } from '../../../../engine/kernel/run';
-import { isEventful, type Past } from '../../../../engine/kernel/story';
 import type { Step } from '../../../../engine/kernel/trace';
 import { at, last } from '../../../../engine/kernel/vector';
 import type { World } from '../../../../engine/kernel/world';

@@ -1,10 +1,10 @@
+import { type Contest, contestRows } from '../../../../engine/contract/contest';
+import { lifeOf, type Past } from '../../../../engine/contract/story';
+import { wordTerm } from '../../../../engine/contract/word-term';
 import { unordered } from '../../../../engine/kernel/agenda';
-import { type Contest, contestRows } from '../../../../engine/kernel/contest';
-import type { Sentence } from '../../../../engine/kernel/describe';
 import type { ProcessId } from '../../../../engine/kernel/ids';
-import { lifeOf, type Past } from '../../../../engine/kernel/story';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { toArray } from '../../../../engine/kernel/vector';
-import { wordTerm } from '../../../../engine/kernel/word-term';
 import { isRunning, nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { about, claim, ifDies, news } from '../../../shared/story';
 import { lastZxidOf } from '../../model/data/database';

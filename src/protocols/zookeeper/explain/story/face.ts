@@ -1,6 +1,6 @@
-import type { Sentence } from '../../../../engine/kernel/describe';
-import type { Ring } from '../../../../engine/kernel/ring';
-import { type Face, isToken, type Past } from '../../../../engine/kernel/story';
+import type { Ring } from '../../../../engine/contract/ring';
+import { type Face, isToken, type Past } from '../../../../engine/contract/story';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { at } from '../../../../engine/kernel/vector';
 import { nameIn, processOf, type Running, type World } from '../../../../engine/kernel/world';
 import { ringOf } from '../../../shared/ring';

@@ -1,9 +1,9 @@
+import type { Past } from '../../../../engine/contract/story';
 import { isShipped } from '../../../../engine/kernel/code';
-import type { Sentence } from '../../../../engine/kernel/describe';
 import type { StepIndex } from '../../../../engine/kernel/ids';
 import type { Facts } from '../../../../engine/kernel/protocol';
 import { worldAt } from '../../../../engine/kernel/run';
-import type { Past } from '../../../../engine/kernel/story';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { slice } from '../../../../engine/kernel/vector';
 import { nameIn, type World } from '../../../../engine/kernel/world';
 import type { Transaction } from '../../model/messages';

@@ -1,7 +1,7 @@
+import type { Past } from '../../../../engine/contract/story';
 import { isShipped } from '../../../../engine/kernel/code';
-import type { Sentence } from '../../../../engine/kernel/describe';
 import { worldAt } from '../../../../engine/kernel/run';
-import type { Past } from '../../../../engine/kernel/story';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { last, toArray } from '../../../../engine/kernel/vector';
 import { nameIn, processOf } from '../../../../engine/kernel/world';
 import type { ZooKeeper } from '../../model/state';

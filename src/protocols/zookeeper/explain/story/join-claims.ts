@@ -1,9 +1,9 @@
+import type { Past } from '../../../../engine/contract/story';
 import type { Act } from '../../../../engine/kernel/act';
-import type { Sentence } from '../../../../engine/kernel/describe';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import type { Effect, Facts } from '../../../../engine/kernel/protocol';
 import { worldAt } from '../../../../engine/kernel/run';
-import type { Past } from '../../../../engine/kernel/story';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import type { Step } from '../../../../engine/kernel/trace';
 import { hasCutLink, nameIn, positionOf, processOf, type World } from '../../../../engine/kernel/world';
 import { unusual } from '../../../shared/key-sentences';

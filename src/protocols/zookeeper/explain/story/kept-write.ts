@@ -1,6 +1,6 @@
+import type { Past } from '../../../../engine/contract/story';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import { actorOf } from '../../../../engine/kernel/run';
-import type { Past } from '../../../../engine/kernel/story';
 import type { Step } from '../../../../engine/kernel/trace';
 import { toArray } from '../../../../engine/kernel/vector';
 import type { ZooKeeper } from '../../model/state';

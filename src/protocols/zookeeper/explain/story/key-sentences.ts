@@ -1,5 +1,5 @@
-import type { ElectionPart, KeySentence, KeySentences } from '../../../../engine/kernel/key-sentences';
-import type { Claim, StorySentence } from '../../../../engine/kernel/story';
+import type { ElectionPart, KeySentence, KeySentences } from '../../../../engine/contract/key-sentences';
+import type { Claim, StorySentence } from '../../../../engine/contract/story';
 import { sharedKeySentences } from '../../../shared/key-sentences';
 import type { ZooKeeperConfig } from '../../model/state';
 import type { ClaimKind, Claim as OwnClaim } from './kinds';

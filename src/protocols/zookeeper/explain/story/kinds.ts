@@ -1,5 +1,5 @@
+import type { Claim as AnyClaim } from '../../../../engine/contract/story';
 import type { ProcessId } from '../../../../engine/kernel/ids';
-import type { Claim as AnyClaim } from '../../../../engine/kernel/story';
 import type { ActKind } from '../../../shared/act-claims';
 import type { Zxid } from '../../model/zxid';
 

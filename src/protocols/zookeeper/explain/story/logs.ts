@@ -1,5 +1,5 @@
-import type { Sentence } from '../../../../engine/kernel/describe';
-import type { LogEntry, LogRow, Logs } from '../../../../engine/kernel/story';
+import type { LogEntry, LogRow, Logs } from '../../../../engine/contract/story';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { at, toArray } from '../../../../engine/kernel/vector';
 import type { World } from '../../../../engine/kernel/world';
 import { cachedRow } from '../../../shared/story';

@@ -1,7 +1,7 @@
-import type { Sentence } from '../../../../engine/kernel/describe';
+import type { Term } from '../../../../engine/contract/story';
+import { wordTerm } from '../../../../engine/contract/word-term';
 import type { Facts } from '../../../../engine/kernel/protocol';
-import type { Term } from '../../../../engine/kernel/story';
-import { wordTerm } from '../../../../engine/kernel/word-term';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { isRunning, processOf, type World } from '../../../../engine/kernel/world';
 import { quorumSize } from '../../model/quorum-verifier';
 import type { ZooKeeper, ZooKeeperConfig } from '../../model/state';

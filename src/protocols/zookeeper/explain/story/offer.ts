@@ -1,5 +1,5 @@
+import type { WhatIf } from '../../../../engine/contract/story';
 import type { ProcessId } from '../../../../engine/kernel/ids';
-import type { WhatIf } from '../../../../engine/kernel/story';
 import { hasCutLink, isRunning, nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { isQuorum } from '../../model/quorum-verifier';
 import type { ZooKeeper } from '../../model/state';

@@ -1,6 +1,6 @@
+import type { Past } from '../../../../engine/contract/story';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import { worldAt } from '../../../../engine/kernel/run';
-import type { Past } from '../../../../engine/kernel/story';
 import type { Step } from '../../../../engine/kernel/trace';
 import { at, toArray } from '../../../../engine/kernel/vector';
 import type { ZooKeeper } from '../../model/state';

@@ -1,4 +1,4 @@
-import { type Cell, lifeOf, type Place } from '../../../../engine/kernel/story';
+import { type Cell, lifeOf, type Place } from '../../../../engine/contract/story';
 import { at, last, type Vector } from '../../../../engine/kernel/vector';
 import { isRunning, nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { placeCache, plainPlace } from '../../../shared/story';

@@ -1,5 +1,5 @@
-import type { Availability, Receipts, Truth } from '../../../../engine/kernel/receipt';
-import type { Past } from '../../../../engine/kernel/story';
+import type { Availability, Receipts, Truth } from '../../../../engine/contract/receipt';
+import type { Past } from '../../../../engine/contract/story';
 import { take, type Vector } from '../../../../engine/kernel/vector';
 import type { ClientRequest, World } from '../../../../engine/kernel/world';
 import { comingMessages } from '../../../shared/receipts/coming-messages';

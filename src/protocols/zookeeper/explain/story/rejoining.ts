@@ -1,5 +1,5 @@
+import type { Past } from '../../../../engine/contract/story';
 import type { ProcessId } from '../../../../engine/kernel/ids';
-import type { Past } from '../../../../engine/kernel/story';
 import { at, lowerBound, toArray } from '../../../../engine/kernel/vector';
 import { nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import type { ZooKeeper } from '../../model/state';

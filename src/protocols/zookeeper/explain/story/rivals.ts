@@ -1,6 +1,6 @@
 import { isShipped } from '../../../../engine/kernel/code';
-import type { Sentence } from '../../../../engine/kernel/describe';
 import type { ProcessId } from '../../../../engine/kernel/ids';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { last } from '../../../../engine/kernel/vector';
 import { nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import type { ZooKeeper } from '../../model/state';

@@ -1,7 +1,7 @@
-import type { Sentence } from '../../../../engine/kernel/describe';
+import type { StorySentence } from '../../../../engine/contract/story';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import type { Facts } from '../../../../engine/kernel/protocol';
-import type { StorySentence } from '../../../../engine/kernel/story';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { unusual } from '../../../shared/key-sentences';
 import { claim, news } from '../../../shared/story';
 import type { Claim, ClaimKind } from './kinds';

@@ -1,4 +1,4 @@
-import type { Past } from '../../../../engine/kernel/story';
+import type { Past } from '../../../../engine/contract/story';
 import { nameIn, processOf } from '../../../../engine/kernel/world';
 import type { ZooKeeper } from '../../model/state';
 import { counterOf } from '../../model/zxid';

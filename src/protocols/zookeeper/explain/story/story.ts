@@ -1,5 +1,5 @@
-import type { Story } from '../../../../engine/kernel/story';
-import { wordTerm } from '../../../../engine/kernel/word-term';
+import type { Story } from '../../../../engine/contract/story';
+import { wordTerm } from '../../../../engine/contract/word-term';
 import { nameIn } from '../../../../engine/kernel/world';
 import type { ZooKeeper } from '../../model/state';
 import { isLeaving, leaderKnownTo } from '../ensemble';

@@ -1,8 +1,8 @@
-import type { Sentence } from '../../../../engine/kernel/describe';
+import type { Past } from '../../../../engine/contract/story';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import type { Facts } from '../../../../engine/kernel/protocol';
 import { actorOf, worldAt } from '../../../../engine/kernel/run';
-import type { Past } from '../../../../engine/kernel/story';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import type { Step } from '../../../../engine/kernel/trace';
 import { at, last, lowerBound, toArray, type Vector } from '../../../../engine/kernel/vector';
 import { nameIn, processOf, type World } from '../../../../engine/kernel/world';

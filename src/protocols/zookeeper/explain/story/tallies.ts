@@ -1,8 +1,9 @@
+import type { Finding } from '../../../../engine/contract/describe';
+import type { Tally } from '../../../../engine/contract/story';
 import { unordered } from '../../../../engine/kernel/agenda';
-import type { Finding, Sentence } from '../../../../engine/kernel/describe';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import type { Facts } from '../../../../engine/kernel/protocol';
-import type { Tally } from '../../../../engine/kernel/story';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { lowerBound } from '../../../../engine/kernel/vector';
 import { isRunning, nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import type { ZooKeeperMessage } from '../../model/messages';

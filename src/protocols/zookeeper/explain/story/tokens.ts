@@ -1,6 +1,6 @@
+import type { Token } from '../../../../engine/contract/story';
 import { unordered } from '../../../../engine/kernel/agenda';
 import { unreachable } from '../../../../engine/kernel/assert';
-import type { Token } from '../../../../engine/kernel/story';
 import { at, emptyVector, last, lowerBound } from '../../../../engine/kernel/vector';
 import { processOf, type World } from '../../../../engine/kernel/world';
 import { named } from '../../../shared/story';

@@ -1,5 +1,5 @@
-import type { Cause } from '../../../../engine/kernel/cause';
-import type { Contest } from '../../../../engine/kernel/contest';
+import type { Cause } from '../../../../engine/contract/cause';
+import type { Contest } from '../../../../engine/contract/contest';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import { processOf, type World } from '../../../../engine/kernel/world';
 import { contestCause } from '../../../shared/contest-cause';

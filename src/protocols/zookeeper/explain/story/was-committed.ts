@@ -1,5 +1,5 @@
+import type { Past } from '../../../../engine/contract/story';
 import { worldAt } from '../../../../engine/kernel/run';
-import type { Past } from '../../../../engine/kernel/story';
 import { last, toArray, type Vector } from '../../../../engine/kernel/vector';
 import { processOf, type Setup } from '../../../../engine/kernel/world';
 import type { Transaction } from '../../model/messages';

@@ -1,5 +1,5 @@
-import type { Sentence } from '../../../../engine/kernel/describe';
 import type { ProcessId } from '../../../../engine/kernel/ids';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { isQuorum } from '../../model/quorum-verifier';
 import type { ZooKeeper } from '../../model/state';

@@ -1,7 +1,8 @@
-import type { Question, Sentence } from '../../../../engine/kernel/describe';
+import type { Question } from '../../../../engine/contract/describe';
+import type { WhatIf } from '../../../../engine/contract/story';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import type { RuleId } from '../../../../engine/kernel/protocol';
-import type { WhatIf } from '../../../../engine/kernel/story';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { last, lowerBound } from '../../../../engine/kernel/vector';
 import { hasCutLink, isRunning, nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { about } from '../../../shared/story';

@@ -1,4 +1,4 @@
-import type { Claim } from '../../../../engine/kernel/story';
+import type { Claim } from '../../../../engine/contract/story';
 import type { ClaimKind } from '../../explain/story/kinds';
 
 /** For each sheet, the kinds of the claims whose subject it shows. */

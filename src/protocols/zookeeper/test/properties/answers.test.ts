@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { seedsOf } from '../../../../../test/share';
-import { judgeEnd } from '../../../../engine/kernel/answers';
+import { judgeEnd } from '../../../../engine/contract/answers';
 import { toArray } from '../../../../engine/kernel/vector';
 import { processOf } from '../../../../engine/kernel/world';
 import { hasReached, steer } from '../../../shared/steer';

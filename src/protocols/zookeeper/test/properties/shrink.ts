@@ -1,4 +1,4 @@
-import type { ProtocolEntry } from '../../../../engine/kernel/entry';
+import type { ProtocolEntry } from '../../../../engine/contract/entry';
 import type { Protocol, ProtocolTypes } from '../../../../engine/kernel/protocol';
 import { rewind } from '../../../../engine/kernel/run';
 import type { Trace } from '../../../../engine/kernel/trace';

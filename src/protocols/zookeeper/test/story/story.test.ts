@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { scriptOf } from '../../../../../test/scenarios/entry';
 import { shareOf } from '../../../../../test/share';
+import { isEventful } from '../../../../engine/contract/story';
 import { instant, processId } from '../../../../engine/kernel/ids';
 import { replay, rewind, worldAfter, worldAt } from '../../../../engine/kernel/run';
-import { isEventful } from '../../../../engine/kernel/story';
 import { slice, toArray } from '../../../../engine/kernel/vector';
 import { isRunning } from '../../../../engine/kernel/world';
 import { perform } from '../../../../engine/scenario/play';

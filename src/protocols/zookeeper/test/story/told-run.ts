@@ -1,7 +1,7 @@
+import { type Claim, isEventful } from '../../../../engine/contract/story';
 import { createTranslator } from '../../../../engine/i18n/translator';
-import type { Sentence } from '../../../../engine/kernel/describe';
 import { rewind, worldAfter, worldAt } from '../../../../engine/kernel/run';
-import { type Claim, isEventful } from '../../../../engine/kernel/story';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import type { Trace } from '../../../../engine/kernel/trace';
 import { at, slice, toArray } from '../../../../engine/kernel/vector';
 import { isRunning, nameIn, type World } from '../../../../engine/kernel/world';

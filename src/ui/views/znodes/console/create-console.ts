@@ -1,6 +1,6 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Translate } from '../../../../engine/i18n/translator';
-import type { Sentence } from '../../../../engine/kernel/describe';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { joinedClients } from '../../../../engine/runs/joined-clients';
 import { worldAtPlayhead } from '../../../../engine/runs/selectors';
 import type { PlayerState, PlayerStore } from '../../../../state/player/contract';

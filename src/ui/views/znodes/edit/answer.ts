@@ -1,7 +1,7 @@
-import type { Sentence } from '../../../../engine/kernel/describe';
+import type { ZnodeChange, Znodes } from '../../../../engine/contract/znodes';
 import type { ProtocolTypes } from '../../../../engine/kernel/protocol';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import type { ClientRequest } from '../../../../engine/kernel/world';
-import type { ZnodeChange, Znodes } from '../../../../engine/kernel/znodes';
 
 export interface Answer {
   readonly says: Sentence;

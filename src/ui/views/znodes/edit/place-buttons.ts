@@ -1,5 +1,5 @@
+import type { ZnodeChange } from '../../../../engine/contract/znodes';
 import type { Translate } from '../../../../engine/i18n/translator';
-import type { ZnodeChange } from '../../../../engine/kernel/znodes';
 import { textWidth } from '../../../../engine/text/text-width';
 import { type PlacedRow, smallestText, type TreeLayout } from '../layout';
 import { fontSize, notesBefore, type PlacedNote } from '../notes';

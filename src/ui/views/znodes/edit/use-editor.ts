@@ -1,8 +1,8 @@
 import { type RefObject, useState } from 'react';
-import type { Sentence } from '../../../../engine/kernel/describe';
+import type { TreeServer, ZnodeChange, Znodes, ZnodeTree } from '../../../../engine/contract/znodes';
 import type { ProcessId } from '../../../../engine/kernel/ids';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { last } from '../../../../engine/kernel/vector';
-import type { TreeServer, ZnodeChange, Znodes, ZnodeTree } from '../../../../engine/kernel/znodes';
 import { worldAtPlayhead } from '../../../../engine/runs/selectors';
 import { usePlayerStore, useThrottledPlayer } from '../../../../state/player/use-player';
 import { type Answer, answerTo, pathOfChild } from './answer';

@@ -1,6 +1,6 @@
+import type { Era } from '../../../../../engine/contract/story';
 import type { Instant } from '../../../../../engine/kernel/ids';
 import { actorOf } from '../../../../../engine/kernel/run';
-import type { Era } from '../../../../../engine/kernel/story';
 import type { Vector } from '../../../../../engine/kernel/vector';
 import { nameIn, processOf, type World } from '../../../../../engine/kernel/world';
 import type { SheetMoment } from '../../../../../ui/views/inside/sheet';

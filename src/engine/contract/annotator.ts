@@ -1,0 +1,65 @@
+import type { ProcessId } from '../kernel/ids';
+import type { ProtocolTypes } from '../kernel/protocol';
+import type { Sentence } from '../kernel/sentence';
+import type { Step, Trace } from '../kernel/trace';
+import type { World } from '../kernel/world';
+
+/** The name of a message and the values that decide: "Promise 2, has 1: x". The checker and practice have their own wording. */
+export interface MessageLabel extends Sentence {
+  /** Its values without words, for a place that is too narrow for the label: `t4 #3`. */
+  readonly brief?: string;
+  /** Plainer words for the diagram and the stage. Lists of steps keep the name that commands take. */
+  readonly drawn?: Sentence;
+  readonly isRefusal?: boolean;
+  /** A heartbeat, or an answer to one that is no refusal. */
+  readonly isHeartbeat?: boolean;
+}
+
+/** A step in which a process runs. Its worlds cost a replay, so ask for them only if the step does not say enough. */
+export interface StepContext<P extends ProtocolTypes> {
+  /** It can go on after the step. Never read its future. */
+  readonly trace: Trace<P>;
+  readonly step: Step<P>;
+  readonly process: ProcessId;
+  before(): World<P>;
+  after(): World<P>;
+}
+
+/** A few words on the lane of a process: "LEADING", "logs commit", "waits for C". */
+export interface LaneMark extends Sentence {
+  readonly kind: 'role' | 'commit' | 'decision' | 'timeout' | 'waiting' | 'note';
+}
+
+/** An `ignored` message is faint. A `needless` one is left out, unless it is a refusal. */
+export type Reception = 'used' | 'ignored' | 'needless';
+
+/** What the message diagram and the report cannot derive from a step. They add requests, answers and faults themselves. */
+export interface Annotator<P extends ProtocolTypes> {
+  /** They stand before the labels of what the step sends. */
+  marks(context: StepContext<P>): readonly LaneMark[];
+  /** What the process makes of the message that arrives. With null, the verdict of the step decides. */
+  reception?(context: StepContext<P>): Reception | null;
+  /** Whether a heartbeat that this step sends keeps its label, such as the first with a new commit index. */
+  isNews?(context: StepContext<P>, message: P['message'], to: ProcessId): boolean;
+  /** For the report: what the process does after its event, and why. With null, the report takes what the portrait narrates. */
+  account?(context: StepContext<P>): StepAccount | null;
+  /** What follows the name of a process above its lane: "Stock". */
+  laneTitle?(kind: P['kind']): Sentence;
+  readonly sharedLane?: SharedLane<P>;
+}
+
+/** One lane for all servers, in a run that is about their clients. */
+export interface SharedLane<P extends ProtocolTypes> {
+  readonly name: string;
+  isServer(kind: P['kind']): boolean;
+  /** Whether a run with this request is such a run. */
+  suits(request: P['request']): boolean;
+}
+
+/** Whole sentences: "Switches to S4." and "Equal epoch and zxid, and id 4 > 3." */
+export interface StepAccount {
+  readonly what: readonly Sentence[];
+  readonly why: readonly Sentence[];
+  /** `what` says which event it was, so the report need not. */
+  readonly tellsEvent?: boolean;
+}

@@ -1,0 +1,29 @@
+import type { ProcessId } from '../kernel/ids';
+import type { ProtocolTypes } from '../kernel/protocol';
+import type { Sentence } from '../kernel/sentence';
+import type { World } from '../kernel/world';
+
+/** What the buttons below the cards mean in a protocol. "Restore all" means the same in all of them. */
+export interface Buttons<P extends ProtocolTypes> {
+  /** What people call the process that is in charge. */
+  role(world: World<P>): 'leader' | 'coordinator' | 'proposer';
+  /** The process that has this role now. */
+  leader(world: World<P>): ProcessId | null;
+  /** The processes that "Split" cuts off. `leader` is null unless it runs. */
+  minority(world: World<P>, leader: ProcessId | null): readonly ProcessId[];
+  /** The name of the usual request, such as "Propose". */
+  readonly requestName: Sentence;
+  request(world: World<P>): UsualRequest;
+  /** What a card asks for before it sends the command of `Story.write`. `word` counts from 0, which is the process. */
+  readonly requestFields: readonly { readonly label: Sentence; readonly word: number }[];
+  /** Whether a new leader has not got a write yet. Only that shows that the cluster works again. */
+  awaitsFirstWrite?(world: World<P>): boolean;
+  /** Whether a leader takes writes, and the other running servers are a quorum without it. */
+  canSpareLeader?(world: World<P>): boolean;
+}
+
+export type UsualRequest =
+  | { readonly type: 'possible'; readonly command: string }
+  | { readonly type: 'impossible'; readonly reason: Sentence }
+  /** The protocol decides only once, and has done so. */
+  | { readonly type: 'decided' };

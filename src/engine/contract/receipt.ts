@@ -1,0 +1,51 @@
+import type { ProcessId, RequestId, StepIndex } from '../kernel/ids';
+import type { ProtocolTypes } from '../kernel/protocol';
+import type { Sentence } from '../kernel/sentence';
+import type { Trace } from '../kernel/trace';
+import type { ClientRequest, World } from '../kernel/world';
+
+/** What a client has heard of its request. After `noAnswer` its connection is closed, so it will never know. */
+export type Heard = 'waiting' | 'ok' | 'refused' | 'noAnswer';
+
+/** What is true of a request at one step. It never predicts. `lost` means that it was confirmed, and is gone. */
+export type Fate =
+  | { readonly type: 'tookEffect' | 'dropped' | 'halfDone' | 'inconsistent' | 'otherValue' | 'lost' }
+  | { readonly type: 'blocked'; readonly count: number };
+
+/** One request as its client knows it, and as it really is. */
+export interface Receipt {
+  /** It is -1 for a call that a client has made by itself, such as that of a recipe. */
+  readonly id: RequestId;
+  /** A server, or a client that is a process itself. */
+  readonly target: ProcessId;
+  /** Such as "create /a" or "transfer 2". */
+  readonly name: Sentence;
+  readonly askedAt: StepIndex;
+  readonly heard: Heard;
+  /** Null while the client waits. */
+  readonly heardAt: StepIndex | null;
+  /** The value that was read or chosen instead, or the error of a refusal. */
+  readonly answer: string | null;
+  /** Null if the request is undecided, if it changes nothing, or if the truth is not known. */
+  readonly fate: Fate | null;
+  /** Its entry in the logs, as the cards label it. */
+  readonly entry: { readonly label: string; readonly era: number; readonly colour?: number } | null;
+}
+
+/** The part of a receipt that only its protocol knows. The default name is the label of the request. */
+export type Truth = Pick<Receipt, 'fate'> & Partial<Pick<Receipt, 'name' | 'entry'>> & { readonly isRead?: boolean };
+
+/** Whether a write could commit now. `stuck` means that no election can help. */
+export type Availability = 'writable' | 'recovering' | 'stuck';
+
+/** What a protocol says about the requests of its clients. */
+export interface Receipts<P extends ProtocolTypes> {
+  /** A fate can change again after a wipe or with a rule off, so never cache it. A confirmed request that is `dropped` shows as `lost`. */
+  truth(past: Trace<P>, request: ClientRequest<P>): Truth;
+  /** Why a request can stay undecided although no process waits. */
+  readonly whyOpen?: Sentence;
+  /** Without it, a run has no outages. */
+  availability?(world: World<P>): Availability;
+  /** The last call that a client process has made without the user. */
+  lastOwnCall?(past: Trace<P>, client: ProcessId): Receipt | null;
+}

@@ -1,0 +1,45 @@
+import type { ProtocolTypes } from '../kernel/protocol';
+import type { Setup } from '../kernel/world';
+
+/** What the menu Cluster can change about a cluster of a protocol. */
+export interface Sizing<P extends ProtocolTypes> {
+  sizeOf(setup: Setup<P>): ClusterSize;
+  /** What another size takes over from a setup, as `Dialect.writeSetup` has written it. */
+  resized(written: Readonly<Record<string, unknown>>): Resized;
+  readonly nonVoters?: NonVoters<P>;
+  readonly switches?: readonly VariantSwitch<P>[];
+}
+
+export interface NonVoters<P extends ProtocolTypes> {
+  /** The key of the front matter that has their count. */
+  readonly of: 'observers' | 'learners';
+  /** The state of the chart that stays empty without them. */
+  readonly state?: string;
+  countIn(setup: Setup<P>): number;
+}
+
+/** A setting of `config` that makes a variant. It is off by default. */
+export interface VariantSwitch<P extends ProtocolTypes> {
+  readonly key: string;
+  /** The value that turns it on. */
+  readonly value: string;
+  readonly labelId: string;
+  /** The variant has no non-voters. Choosing one of the two removes the other. */
+  readonly excludesNonVoters?: boolean;
+  isOn(setup: Setup<P>): boolean;
+}
+
+export interface ClusterSize {
+  /** The key of the front matter that has the count. */
+  readonly of: 'servers' | 'acceptors' | 'participants';
+  readonly count: number;
+}
+
+export interface Resized {
+  /** The variant and the other roles, but no switch, no non-voters, and nothing that depends on the size or can keep a cluster from working. */
+  readonly fields: { readonly config?: object; readonly [key: string]: unknown };
+  /** The processes that start once the others are at rest. */
+  readonly joiners?: readonly string[];
+  /** A command that succeeds at every size. */
+  readonly request: string;
+}

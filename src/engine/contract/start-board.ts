@@ -1,0 +1,129 @@
+import type { ProtocolTypes } from '../kernel/protocol';
+import type { Problem } from '../kernel/read-result';
+import type { Sentence } from '../kernel/sentence';
+import type { Setup } from '../kernel/world';
+
+/**
+ * What users type on the cards and into the logs at the start of a run. A board only translates between those texts and a
+ * scenario. `Dialect.readSetup` decides whether they are valid, and its problems below `disks` find their fields by key.
+ */
+export interface StartBoard<P extends ProtocolTypes = ProtocolTypes> {
+  /** The id of the text that says what to type. */
+  readonly hint: string;
+  readonly log?: LogSyntax;
+  /** The key of the group that has logs, but does not vote. It comes right after the voters. */
+  readonly nonVoters?: string;
+  readonly shortcuts?: readonly Shortcut[];
+  /** A process in no group can only be stopped. A paste adds processes to the first group with logs. */
+  groups(setup: Setup<P>): readonly CardGroup[];
+  /** The texts of a card, from which `write` makes the same start. `lines` are the commands of the scenario. */
+  textsOf(process: Setup<P>['processes'][number], setup: Setup<P>, lines: readonly string[]): CardTexts;
+  /** `setup` has the processes and the settings, but empty disks. */
+  write(cards: readonly TypedCard[], setup: Setup<P>): WrittenStart;
+}
+
+/** Processes with the same role. */
+export interface CardGroup {
+  /** The key of their number in the front matter. */
+  readonly key: string;
+  /** The id of the name of one of them. */
+  readonly label: string;
+  readonly least: number;
+  readonly most: number;
+  readonly names: readonly string[];
+  readonly fields: readonly CardField[];
+  readonly hasLog: boolean;
+  /** The key of a list in the front matter that can have a value for each of them. */
+  readonly listKey?: string;
+}
+
+export type CardField = { readonly key: string; readonly label: string } & (
+  | { readonly kind: 'number' | 'process' }
+  /** A card shows it only if its scenario has a value for it. */
+  | { readonly kind: 'rare' }
+  /** The ids of the labels, by word. The empty word is the default. */
+  | { readonly kind: 'choice'; readonly choices: Readonly<Record<string, string>> }
+);
+
+export interface LogSyntax {
+  /** Its key on a disk, and among the texts of a card. */
+  readonly key: string;
+  /** The id of the heading of the positions. */
+  readonly label: string;
+  readonly example: string;
+  readonly most: number;
+  readonly notation?: LogNotation;
+  /** The entries of all logs, from their words. An entry begins with its era. A wrong word must stay, as an entry. */
+  entriesOf(rows: readonly (readonly string[])[]): readonly (readonly string[])[];
+}
+
+/** The other ways in which people write the logs of a protocol. */
+export interface LogNotation {
+  /** The id of the text which says that rows were read in this notation. */
+  readonly name: string;
+  /** Where the user has chosen no protocol, the highest number wins. 0 if the rows are not of this one. */
+  fit(logs: readonly TypedLog[], headings: Headings, otherLines: string): number;
+  read(logs: readonly TypedLog[], headings: Headings): ReadLogs;
+}
+
+/** The columns of each heading, such as `epoch`, `zxid` and `myid`. */
+export type Headings = readonly (readonly string[])[];
+
+export interface TypedLog {
+  /** The whole row, and its entries. */
+  readonly source: string;
+  readonly text: string;
+  /** Values with labels. The `text` of one is `epoch=2`, for example. */
+  readonly fields: readonly { readonly column: string; readonly value: string; readonly text: string }[];
+  /** The number of its server, if the row gives one. */
+  readonly id: number | null;
+}
+
+/** The words for `entriesOf`, and what else the row says about its server. */
+export interface ReadLog {
+  readonly words: readonly string[];
+  readonly id?: number | null;
+  readonly texts?: CardTexts;
+  /** An entry that cannot occur for a reason that `words` do not show. `position` counts from 0. */
+  readonly mistake?: Omit<Problem, 'path'> & { readonly position: number };
+  /** What a paste puts into the field, if not the words. */
+  readonly fieldText?: string;
+}
+
+/** `notes` say how a text with two meanings was read. `row` is a position among the logs, and `expected` the id of a text. */
+export type ReadLogs =
+  | {
+      readonly ok: true;
+      readonly logs: readonly ReadLog[];
+      readonly notes: readonly Sentence[];
+      readonly skipped: readonly string[];
+    }
+  | { readonly ok: false; readonly row: number; readonly expected: string };
+
+/** A setting that has a checkbox next to the cards. `key` is the `fieldKey` of its field in the form. */
+export interface Shortcut {
+  readonly label: string;
+  readonly key: string;
+  readonly on: string;
+  readonly off: string;
+}
+
+/** By the key of a field. */
+export type CardTexts = Readonly<Record<string, string>>;
+
+export interface TypedCard {
+  readonly name: string;
+  readonly isStopped: boolean;
+  /** Without empty texts. */
+  readonly texts: CardTexts;
+  readonly entries: readonly string[];
+}
+
+export interface WrittenStart {
+  /** By the name of a process. An empty field shows the value that it has here. */
+  readonly disks?: Readonly<Record<string, Readonly<Record<string, unknown>>>>;
+  /** Commands that complete the start. */
+  readonly lines?: readonly string[];
+  /** Mistakes that front matter cannot express. */
+  readonly problems?: readonly Problem[];
+}
