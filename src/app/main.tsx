@@ -15,7 +15,7 @@ import { isOneFile } from '../state/page/one-file';
 import { prefersCalm } from '../state/page/prefers-calm';
 import { routeAt } from '../state/page/routes';
 import { createPlayer } from '../state/player/create-player';
-import { beginStory } from '../state/player/playback/beginning';
+import { beginStory } from '../state/player/story/beginning';
 import { browserClock } from '../ui/hooks/browser-clock';
 import { missingNotice, watchDownloads } from '../ui/hooks/failed-downloads';
 import { watchInput } from '../ui/hooks/idle-frames';

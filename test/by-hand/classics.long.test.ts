@@ -3,7 +3,7 @@ import { waitingMessages } from '../../src/engine/kernel/by-hand';
 import { currentTrace, worldAtPlayhead } from '../../src/engine/runs/selectors';
 import { broadcastOf } from '../../src/engine/story/broadcast';
 import { nextQuestion } from '../../src/state/page/what-next';
-import { deliverOldest } from '../../src/state/player/acts/by-hand';
+import { deliverOldest } from '../../src/state/player/run/by-hand';
 import { currentScene } from '../../src/state/player/story/told-run';
 import { expectEveryFormat, whiteboard } from './whiteboard';
 

@@ -6,8 +6,8 @@ import { summaryOf } from '../../src/engine/trace-formats/report/summary';
 import { wholeRun } from '../../src/engine/trace-formats/step-range';
 import { stretchPlayer } from '../../src/features/course/ui/picture/stretch-player';
 import { defaultHeadline, stretchUpTo } from '../../src/features/lecture/model/new-stops';
-import { deliverOldest } from '../../src/state/player/acts/by-hand';
 import { stillClock } from '../../src/state/player/player-fixture';
+import { deliverOldest } from '../../src/state/player/run/by-hand';
 import { toldRun } from '../../src/state/player/story/told-run';
 import { whiteboard } from './whiteboard';
 

@@ -13,9 +13,9 @@ import { writeTrace } from '../../src/engine/trace-formats/write-trace';
 import { stretchUpTo, watchStop } from '../../src/features/lecture/model/new-stops';
 import { performAlone } from '../../src/features/lecture/model/open-lecture';
 import { scriptOf } from '../../src/protocols/shared/test/script';
-import { deliverOldest } from '../../src/state/player/acts/by-hand';
 import { createPlayer } from '../../src/state/player/create-player';
 import { stillClock } from '../../src/state/player/player-fixture';
+import { deliverOldest } from '../../src/state/player/run/by-hand';
 import { sourceOf } from '../../src/state/player/source-fixture';
 
 /** A page on which the user has turned "By hand" on at the very start. */

@@ -1,8 +1,8 @@
 import type { Aftermath, CrashOutcome } from '../../src/engine/contract/crash-point';
 import { finish } from '../../src/engine/messages/finish';
 import { loadCrashTable } from '../../src/engine/runs/crash-points/list';
+import { type CrashSheet, fillSheet } from '../../src/state/player/acts/crash-sheet';
 import type { PlayerState, PlayerStore } from '../../src/state/player/contract';
-import { type CrashSheet, fillSheet } from '../../src/state/player/points/crash-sheet';
 import { clusterOf } from '../play/cluster';
 
 const commit = (phases: string, config: string) => (size: number) =>

@@ -5,7 +5,7 @@ import { finish } from '../../src/engine/messages/finish';
 import { listPoints, loadCrashTable } from '../../src/engine/runs/crash-points/list';
 import { outcomeOf } from '../../src/engine/runs/crash-points/outcome';
 import { strike } from '../../src/engine/runs/crash-points/strike';
-import { startOf } from '../../src/state/player/points/play-point';
+import { startOf } from '../../src/state/player/acts/play-point';
 import { seedsOf } from '../share';
 import { idleCluster, kinds, summaryOf } from './clusters';
 

@@ -4,7 +4,7 @@ import { currentTrace } from '../../src/engine/runs/selectors';
 import { type ButtonId, buttonsOf } from '../../src/state/player/acts/buttons';
 import type { PlayerState, PlayerStore } from '../../src/state/player/contract';
 import { createPlayer } from '../../src/state/player/create-player';
-import { keepAlive } from '../../src/state/player/live/keep-alive';
+import { keepAlive } from '../../src/state/player/playback/keep-alive';
 import type { Clock } from '../../src/state/player/playback/playback';
 import { stillClock } from '../../src/state/player/player-fixture';
 import { sourceOf } from '../../src/state/player/source-fixture';

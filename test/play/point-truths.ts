@@ -6,7 +6,7 @@ import { nameIn } from '../../src/engine/kernel/world';
 import { stepsOfKey } from '../../src/protocols/shared/test/key-sentences';
 import { pastAt } from '../../src/protocols/shared/test/play';
 import type { PlayerState } from '../../src/state/player/contract';
-import { playedPoint } from '../../src/state/player/points/played';
+import { playedPoint } from '../../src/state/player/story/played-point';
 import { playOf } from './random-presses';
 
 /** What has happened since the request of a point. Each list has names. */

@@ -5,7 +5,7 @@ import { currentTrace } from '../../src/engine/runs/selectors';
 import { packages } from '../../src/protocols/packages';
 import { pressButton } from '../../src/state/player/acts/buttons';
 import type { PlayerState, PlayerStore } from '../../src/state/player/contract';
-import { pendingPoint } from '../../src/state/player/points/played';
+import { pendingPoint } from '../../src/state/player/story/played-point';
 import { toldRun } from '../../src/state/player/story/told-run';
 import { seedsOf } from '../share';
 import { clusterOf, effectOf } from './cluster';

@@ -3,8 +3,8 @@ import { entries } from '../../src/cli/entries';
 import { instant } from '../../src/engine/kernel/ids';
 import { currentTrace } from '../../src/engine/runs/selectors';
 import { ownId } from '../../src/engine/runs/start/own-id';
-import { isIdle } from '../../src/state/player/live/cluster-status';
 import { liveCluster } from '../../src/state/player/live/live-fixture';
+import { isIdle } from '../../src/state/player/playback/cluster-status';
 import { sourceOf } from '../../src/state/player/source-fixture';
 import { waitAtStart } from '../../src/state/player/start/wait-at-start';
 

@@ -4,7 +4,7 @@ import { loadFirstTexts } from '../../engine/i18n/load-texts';
 import type { Registry } from '../../engine/runs/registry';
 import { createPage } from '../../state/page/create-page';
 import { createPlayer } from '../../state/player/create-player';
-import { beginStory } from '../../state/player/playback/beginning';
+import { beginStory } from '../../state/player/story/beginning';
 import { usualPhoneWindow } from '../../ui/layout/designs';
 import { LikelyViewport, type Viewport } from '../../ui/layout/measures';
 import { App } from '../app';

@@ -1,7 +1,7 @@
 import { createStore } from 'zustand/vanilla';
 import { isSameRun } from '../../engine/runs/same-run';
 import type { Manner, PlayerStore } from '../player/contract';
-import { keepNews } from '../player/live/keep-alive';
+import { keepNews } from '../player/playback/keep-alive';
 import type { Page, PageStore, Whereabouts } from './contract';
 import { currentRun, runsOf } from './current-run';
 import { createLeftRuns } from './left-runs';

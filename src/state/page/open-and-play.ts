@@ -2,7 +2,7 @@ import { at } from '../../engine/kernel/vector';
 import type { ScenarioSource } from '../../engine/runs/registry';
 import { currentTrace } from '../../engine/runs/selectors';
 import type { PlayerStore } from '../player/contract';
-import { beginStory } from '../player/playback/beginning';
+import { beginStory } from '../player/story/beginning';
 import type { PageStore } from './contract';
 import { currentRun } from './current-run';
 import { prefersCalm } from './prefers-calm';

@@ -10,7 +10,7 @@ import { currentTrace } from '../../engine/runs/selectors';
 import { instantOf } from '../../engine/runs/timeline';
 import type { Moment } from '../../engine/runs/two-runs';
 import type { PlayerState, PlayerStore } from '../player/contract';
-import { lastBootOf } from '../player/playback/beginning';
+import { lastBootOf } from '../player/story/beginning';
 import { toldRun } from '../player/story/told-run';
 import { stopsOf } from './compare/aligned-stops';
 import { isAsScripted } from './compare/lock-step';

@@ -1,4 +1,4 @@
-import { runOf } from '../player/branches/history';
+import { runOf } from '../player/acts/history';
 import type { PlayerState, PlayerStore } from '../player/contract';
 import type { Clock } from '../player/playback/playback';
 import { fresh } from '../player/player-state';

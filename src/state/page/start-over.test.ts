@@ -3,7 +3,7 @@ import { currentTrace } from '../../engine/runs/selectors';
 import { ownId } from '../../engine/runs/start/own-id';
 import { reopen } from '../../engine/sharing/reopen';
 import { savedRunOf } from '../../engine/sharing/save-run';
-import { canUndo } from '../player/branches/history';
+import { canUndo } from '../player/acts/history';
 import { entry, playerOf } from '../player/player-fixture';
 import { sourceOf } from '../player/source-fixture';
 import { waitAtStart } from '../player/start/wait-at-start';

@@ -6,7 +6,7 @@ import { currentTrace, worldAtPlayhead } from '../../engine/runs/selectors';
 import { type ButtonId, buttonsOf } from '../player/acts/buttons';
 import { isChanged } from '../player/branches/branches';
 import type { PlayerState } from '../player/contract';
-import { clusterStatus } from '../player/live/cluster-status';
+import { clusterStatus } from '../player/playback/cluster-status';
 import { invitesKill } from '../player/story/played-run';
 import { currentScene } from '../player/story/told-run';
 import { afterPoint, firstPoint } from './point-suggestion';

@@ -7,8 +7,8 @@ import { last } from '../../engine/kernel/vector';
 import { hasCutLink, nameIn } from '../../engine/kernel/world';
 import type { AnyWorld } from '../../engine/runs/any-trace';
 import { worldAtPlayhead } from '../../engine/runs/selectors';
-import { isByHandNow } from '../player/acts/by-hand';
 import type { PlayerState } from '../player/contract';
+import { isByHandNow } from '../player/run/by-hand';
 import { headlineScene } from '../player/story/played-run';
 import { currentScene, toldRun } from '../player/story/told-run';
 

@@ -9,13 +9,13 @@ import type { MadeRun } from '../../engine/runs/made-run';
 import type { CommandProblem, Notice } from '../../engine/runs/notice';
 import type { Registry, ScenarioSource } from '../../engine/runs/registry';
 import type { Selection, View } from '../../engine/runs/view';
-import type { Done } from './branches/history';
+import type { Done } from './acts/history';
 import type { Life } from './live/life';
 import type { Playback } from './playback/playback';
-import type { PlayedPoint } from './points/played';
-import type { ReachedPoint } from './points/star';
 import type { ThrottledPosition } from './position';
 import type { PartlyTold } from './story/partly-told';
+import type { PlayedPoint } from './story/played-point';
+import type { ReachedPoint } from './story/star-point';
 
 export type Language = 'en' | 'zh-CN';
 

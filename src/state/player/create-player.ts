@@ -6,21 +6,21 @@ import { anew, openScenario } from '../../engine/runs/opening';
 import type { Registry } from '../../engine/runs/registry';
 import { currentTrace } from '../../engine/runs/selectors';
 import { createActing, longestLog } from './acts/acting';
+import { createBranching } from './acts/branching';
+import { createHistory, remembering } from './acts/history';
 import { notLoaded } from './acts/not-loaded';
-import { createBranching } from './branches/branching';
-import { createHistory, remembering } from './branches/history';
+import { showPoint } from './acts/show-point';
 import type { Manner, Player, PlayerStore } from './contract';
-import { startOfStory } from './playback/beginning';
 import { createBreaking } from './playback/breaking';
 import { createLooking } from './playback/looking';
 import type { Clock } from './playback/playback';
 import { createScenes } from './playback/scenes';
 import { createTransports, type Store } from './playback/transport';
 import { fresh, newRun, resting, storeOver } from './player-state';
-import { markWatchedPoints } from './points/played';
-import { showPoint } from './points/show-point';
+import { startOfStory } from './story/beginning';
 import { headingIn } from './story/heading';
 import { scriptPace } from './story/pace';
+import { markWatchedPoints } from './story/played-point';
 
 /** Creates a player at the beginning of a scenario, by default the first known one. It is paused. */
 export function createPlayer(
@@ -73,7 +73,7 @@ function createActingAndOpening(store: Store, first: Registry) {
   const acting = createActing(store);
   const playPoint = async (id: string, isRetry: boolean): Promise<boolean> => {
     const clicked = get();
-    return (await import('./points/play-point')).playPoint(store, clicked, id, isRetry);
+    return (await import('./acts/play-point')).playPoint(store, clicked, id, isRetry);
   };
   return {
     ...acting,

@@ -3,7 +3,7 @@ import type { OpenRun } from '../../engine/runs/opening';
 import type { Registry } from '../../engine/runs/registry';
 import { currentTrace } from '../../engine/runs/selectors';
 import { beforeFirst, instantOf, lastStep } from '../../engine/runs/timeline';
-import type { Remembered } from './branches/history';
+import type { Remembered } from './acts/history';
 import type { Language, Player, PlayerState } from './contract';
 import { furthestAfter } from './playback/furthest';
 import type { Store } from './playback/transport';

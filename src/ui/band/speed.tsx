@@ -1,7 +1,7 @@
 import type { JSX } from 'react';
 import { useWords } from '../../engine/i18n/use-words';
 import { textWidth } from '../../engine/text/text-width';
-import { isByHandNow } from '../../state/player/acts/by-hand';
+import { isByHandNow } from '../../state/player/run/by-hand';
 import { hasQuickPace, playsQuickly } from '../../state/player/story/pace';
 import { usePlayer, usePlayerStore } from '../../state/player/use-player';
 import { useStoryMeasures } from '../layout/use-story';

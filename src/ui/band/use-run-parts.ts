@@ -10,7 +10,7 @@ import { useChosenView, useIsViewWanted } from '../../state/page/chosen-view';
 import { useIsCrashPanelOpen } from '../../state/page/crash-panel';
 import { useIsViewFull } from '../../state/page/full-view';
 import { usePresenting } from '../../state/page/talk/presenting';
-import { isByHandNow } from '../../state/player/acts/by-hand';
+import { isByHandNow } from '../../state/player/run/by-hand';
 import { usePlayer } from '../../state/player/use-player';
 import { useAsked } from '../caption/asking';
 import { isCrowded } from '../caption/quorum-row';

@@ -1,7 +1,7 @@
 import type { JSX } from 'react';
 import { useWords } from '../../engine/i18n/use-words';
-import { clusterStatus, endNote, isPausedAtAlarm } from '../../state/player/live/cluster-status';
 import { mostUnattendedSteps } from '../../state/player/live/life';
+import { clusterStatus, endNote, isPausedAtAlarm } from '../../state/player/playback/cluster-status';
 import { usePlayer } from '../../state/player/use-player';
 
 interface EndNoteProps {

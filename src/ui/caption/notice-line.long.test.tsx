@@ -3,9 +3,9 @@ import { runTo } from '../../engine/kernel/run';
 import { asBegun } from '../../engine/runs/before-joins';
 import { currentTrace } from '../../engine/runs/selectors';
 import { createPage } from '../../state/page/create-page';
-import { manySteps } from '../../state/player/playback/advance';
 import { moved, placeOf } from '../../state/player/playback/transport';
 import { playerOf } from '../../state/player/player-fixture';
+import { manySteps } from '../../state/player/run/advance';
 import { markupIn } from '../page/page-fixture';
 import { NoticeLine } from './notice-line';
 

@@ -6,7 +6,7 @@ import { currentTrace } from '../../engine/runs/selectors';
 import { currentState } from '../../state/page/current-run';
 import { usePageStore } from '../../state/page/use-page';
 import type { Player, PlayerState } from '../../state/player/contract';
-import { manySteps, manyStepsWarning } from '../../state/player/playback/advance';
+import { manySteps, manyStepsWarning } from '../../state/player/run/advance';
 import { usePlayer, usePlayerStore } from '../../state/player/use-player';
 import './notice-line.css';
 import { reloadIfServed } from '../late/reload-page';

@@ -1,7 +1,7 @@
 import { type JSX, type PropsWithChildren, useLayoutEffect, useRef } from 'react';
 import { textWidth } from '../../engine/text/text-width';
-import { isUsersTurn } from '../../state/player/acts/by-hand';
 import { isChanged } from '../../state/player/branches/branches';
+import { isUsersTurn } from '../../state/player/run/by-hand';
 import { headingIn } from '../../state/player/story/heading';
 import { usePlayer } from '../../state/player/use-player';
 import { useIsOver, useStoryMeasures } from '../layout/use-story';

@@ -1,8 +1,8 @@
 import type { JSX } from 'react';
 import { useWords } from '../../engine/i18n/use-words';
-import { isUsersTurn } from '../../state/player/acts/by-hand';
+import { canUndo } from '../../state/player/acts/history';
 import { isChanged } from '../../state/player/branches/branches';
-import { canUndo } from '../../state/player/branches/history';
+import { isUsersTurn } from '../../state/player/run/by-hand';
 import { usePlayer, usePlayerStore } from '../../state/player/use-player';
 import { Button } from '../controls';
 import { useLayout } from '../layout/use-layout';

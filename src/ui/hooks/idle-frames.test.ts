@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { keepAlive } from '../../state/player/live/keep-alive';
+import { keepAlive } from '../../state/player/playback/keep-alive';
 import { playerOf, stillClock } from '../../state/player/player-fixture';
 import { idleFrames, watchInput } from './idle-frames';
 

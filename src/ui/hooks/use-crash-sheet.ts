@@ -3,10 +3,10 @@ import { createStore, useStore } from 'zustand';
 import { at } from '../../engine/kernel/vector';
 import { loadCrashTable } from '../../engine/runs/crash-points/list';
 import { currentTrace } from '../../engine/runs/selectors';
+import { type CrashSheet, draftSheet, fillSheet } from '../../state/player/acts/crash-sheet';
 import type { PlayerState } from '../../state/player/contract';
-import { type CrashSheet, draftSheet, fillSheet } from '../../state/player/points/crash-sheet';
-import { keptStart, originStep } from '../../state/player/points/origin';
-import { pendingPoint, playedPoint } from '../../state/player/points/played';
+import { pendingPoint, playedPoint } from '../../state/player/story/played-point';
+import { keptStart, originStep } from '../../state/player/story/point-origin';
 import { usePlayerStore } from '../../state/player/use-player';
 import { inParts } from './in-parts';
 

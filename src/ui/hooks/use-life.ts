@@ -1,5 +1,5 @@
 import { useLayoutEffect } from 'react';
-import { keepAlive } from '../../state/player/live/keep-alive';
+import { keepAlive } from '../../state/player/playback/keep-alive';
 import { usePlayerStore } from '../../state/player/use-player';
 import { useReducedMotion } from './reduced-motion';
 

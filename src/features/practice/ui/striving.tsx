@@ -11,7 +11,7 @@ import { currentTrace, runUpTo, worldAtPlayhead } from '../../../engine/runs/sel
 import { lastStep } from '../../../engine/runs/timeline';
 import { openPlayer } from '../../../state/page/study-player';
 import { PageProvider, useDialogId } from '../../../state/page/use-page';
-import { canUndo } from '../../../state/player/branches/history';
+import { canUndo } from '../../../state/player/acts/history';
 import type { PlayerState } from '../../../state/player/contract';
 import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
 import { PartitionDialog } from '../../../ui/actions/menu/partition-dialog';

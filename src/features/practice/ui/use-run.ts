@@ -11,7 +11,7 @@ import { prefersCalm } from '../../../state/page/prefers-calm';
 import { type Shown, sealedPlayer } from '../../../state/page/study-player';
 import { usePage } from '../../../state/page/use-page';
 import type { PlayerStore } from '../../../state/player/contract';
-import { isBroken } from '../../../state/player/playback/advance';
+import { isBroken } from '../../../state/player/run/advance';
 import { toldRun } from '../../../state/player/story/told-run';
 import { useStudy } from './use-study';
 

@@ -9,7 +9,7 @@ import type { PageStore } from '../../../state/page/contract';
 import { createPage } from '../../../state/page/create-page';
 import { sealedPlayer } from '../../../state/page/study-player';
 import { PageProvider, usePage, usePageStore } from '../../../state/page/use-page';
-import { beginStory } from '../../../state/player/playback/beginning';
+import { beginStory } from '../../../state/player/story/beginning';
 import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
 import { Button, Select } from '../../../ui/controls';
 import { browserClock } from '../../../ui/hooks/browser-clock';

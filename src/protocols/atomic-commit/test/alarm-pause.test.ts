@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { isPausedAtAlarm } from '../../../state/player/live/cluster-status';
 import { liveCluster } from '../../../state/player/live/live-fixture';
+import { isPausedAtAlarm } from '../../../state/player/playback/cluster-status';
 import { entries } from '../entries';
 
 it('a live cluster says that it has paused at a broken property, until it plays again', async () => {

@@ -3,7 +3,7 @@ import { toArray } from '../../../engine/kernel/vector';
 import type { Two } from '../../../engine/runs/two-runs';
 import { type Moment, otherSide, type Side } from '../../../engine/runs/two-runs';
 import type { PlayerState } from '../../player/contract';
-import { lastBootOf } from '../../player/playback/beginning';
+import { lastBootOf } from '../../player/story/beginning';
 import { stopOf, toldRun } from '../../player/story/told-run';
 import { jitter } from './differences';
 

@@ -3,7 +3,7 @@ import type { CommandProblem } from '../../../engine/runs/notice';
 import { areAkin, besideOf, isAboutBoth } from '../../../engine/runs/opening';
 import type { ScenarioSource } from '../../../engine/runs/registry';
 import type { PlayerStore } from '../../player/contract';
-import { startOfStories, startOfStory } from '../../player/playback/beginning';
+import { startOfStories, startOfStory } from '../../player/story/beginning';
 import type { PageStore } from '../contract';
 import { currentState } from '../current-run';
 import { explainFromStart, isStartByHand } from '../open-and-play';

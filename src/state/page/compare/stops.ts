@@ -2,8 +2,8 @@ import type { Instant } from '../../../engine/kernel/ids';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { endOf } from '../../../engine/runs/timeline';
 import type { PlayerState } from '../../player/contract';
-import { startOfStories } from '../../player/playback/beginning';
 import { hasEnded } from '../../player/playback/transport';
+import { startOfStories } from '../../player/story/beginning';
 import { sceneAt, stopOf, toldRun } from '../../player/story/told-run';
 import type { Pair } from './pair';
 

@@ -13,8 +13,8 @@ import { foresee } from '../../../engine/runs/foresee';
 import { currentTrace, worldAtPlayhead } from '../../../engine/runs/selectors';
 import { chaptersOf } from '../../../engine/story/chapters';
 import { type Scene, tell } from '../../../engine/story/telling';
+import { headingOf } from '../../player/acts/own-acts';
 import type { PlayerState } from '../../player/contract';
-import { headingOf } from '../../player/story/own-acts';
 import { sceneAt, toldRun } from '../../player/story/told-run';
 import { speakersQuestion } from '../suggestion';
 

@@ -1,7 +1,7 @@
 import type { Instant } from '../../../engine/kernel/ids';
-import { deliverOldest } from '../../player/acts/by-hand';
 import type { PlayerState } from '../../player/contract';
 import { hasEnded } from '../../player/playback/transport';
+import { deliverOldest } from '../../player/run/by-hand';
 import { deedIn } from '../compare/lock-step';
 import { pairOf } from '../compare/pair';
 import { startOfComparison, stopAfter, stopBefore } from '../compare/stops';

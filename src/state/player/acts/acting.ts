@@ -17,13 +17,13 @@ import { isForTime, limitOf } from '../../../engine/scenario/execute';
 import { readCommand } from '../../../engine/scenario/script';
 import { isChanged } from '../branches/branches';
 import { fork } from '../branches/fork';
-import { remembering } from '../branches/history';
 import type { PlayerActions, PlayerState } from '../contract';
 import { moved, type Store } from '../playback/transport';
-import { pendingPoint } from '../points/played';
 import { atViewPosition, type Position } from '../position';
 import { beginTelling } from '../story/partly-told';
+import { pendingPoint } from '../story/played-point';
 import { storyOfAct } from '../story/story-end';
+import { remembering } from './history';
 import { keyActs } from './key-acts';
 import { runInKnownFuture } from './run-known';
 

@@ -8,10 +8,10 @@ import { currentTrace } from '../../../engine/runs/selectors';
 import { instantOf, lastStep, stepAt } from '../../../engine/runs/timeline';
 import { type Host, withClient } from '../../../engine/runs/with-client';
 import { withTrace } from '../branches/branches';
-import { remembering } from '../branches/history';
 import type { AddedClient, Player, PlayerState } from '../contract';
 import type { Store } from '../playback/transport';
 import { acted } from './acting';
+import { remembering } from './history';
 import { notLoaded } from './not-loaded';
 
 const noClients: JoinRefusal = { ok: false, reason: { id: 'refused.noClients', values: {} }, offersCluster: true };

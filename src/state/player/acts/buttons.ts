@@ -9,7 +9,7 @@ import type { AnyWorld } from '../../../engine/runs/any-trace';
 import { repairs } from '../../../engine/runs/repairs';
 import { worldAtPlayhead } from '../../../engine/runs/selectors';
 import type { Player, PlayerState } from '../contract';
-import { type ReachedPoint, starPoint } from '../points/star';
+import { type ReachedPoint, starPoint } from '../story/star-point';
 
 export type ButtonId = 'kill' | 'write' | 'split' | 'restore';
 type AnyAct = Act<ProtocolTypes>;

@@ -4,10 +4,10 @@ import { nameIn } from '../../../engine/kernel/world';
 import type { Registry } from '../../../engine/runs/registry';
 import { currentTrace, worldAtPlayhead } from '../../../engine/runs/selectors';
 import { untilAnswered } from '../../../engine/runs/shell-line';
-import { remembering } from '../branches/history';
 import type { ClientLine } from '../contract';
 import type { Store } from '../playback/transport';
 import { addClient, loadHost } from './add-client';
+import { remembering } from './history';
 
 /** Gives the call to a client, which joins if there is none, and runs to the answer. If it is no call, the line is a usual command. */
 export async function callClient(

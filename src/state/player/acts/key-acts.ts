@@ -1,8 +1,8 @@
 import { isRunning, nameIn, processOf } from '../../../engine/kernel/world';
 import { worldAtPlayhead } from '../../../engine/runs/selectors';
 import type { KeyAct, Player } from '../contract';
-import { starPoint } from '../points/star';
-import { toggleByHand } from './by-hand';
+import { toggleByHand } from '../run/by-hand';
+import { starPoint } from '../story/star-point';
 import { isCutOff, processToCrash, processToRestart, writeCommand } from './targets';
 
 function crash(state: Player): void {

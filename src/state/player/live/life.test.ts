@@ -6,12 +6,12 @@ import { isRunning, processOf } from '../../../engine/kernel/world';
 import { currentTrace, inFlight } from '../../../engine/runs/selectors';
 import { endOf } from '../../../engine/runs/timeline';
 import { isMoving } from '../playback/is-moving';
+import { keepAlive } from '../playback/keep-alive';
 import { timeLeft } from '../playback/time-left';
 import { entry, playerOf, stillClock } from '../player-fixture';
 import { stagePosition, stageWorld } from '../position';
 import { toldRun } from '../story/told-run';
 import { heartbeatLoop } from './heartbeat-loop';
-import { keepAlive } from './keep-alive';
 
 const frameMs = 50;
 

@@ -4,11 +4,11 @@ import { last, toArray } from '../../../engine/kernel/vector';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { lastStep } from '../../../engine/runs/timeline';
 import { savedRunOf } from '../../../engine/sharing/save-run';
+import { clusterStatus, endNote, isIdle } from '../playback/cluster-status';
 import { isMoving } from '../playback/is-moving';
 import { entry } from '../player-fixture';
 import { atViewPosition, stagePosition, stageWorld } from '../position';
 import { currentScene, toldRun } from '../story/told-run';
-import { clusterStatus, endNote, isIdle } from './cluster-status';
 import { liveCluster } from './live-fixture';
 
 const three = '---\nservers: 3\n---\nrun settled\n';

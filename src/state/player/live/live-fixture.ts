@@ -1,8 +1,8 @@
 import type { ProtocolEntry } from '../../../engine/contract/entry';
 import type { Player, PlayerStore } from '../contract';
+import { keepAlive, type LifeOptions } from '../playback/keep-alive';
 import { playerOf, type StillClock, stillClock } from '../player-fixture';
 import { atViewPosition } from '../position';
-import { keepAlive, type LifeOptions } from './keep-alive';
 
 export interface LiveCluster {
   readonly player: PlayerStore;

@@ -5,8 +5,8 @@ import { lastStep } from '../../../engine/runs/timeline';
 import { createPlayer } from '../create-player';
 import { entry, playerOf, stillClock } from '../player-fixture';
 import { sourceOf } from '../source-fixture';
+import { startOfStory } from '../story/beginning';
 import { readingSeconds, toldRun } from '../story/told-run';
-import { startOfStory } from './beginning';
 import { hasEnded } from './transport';
 
 const text = '---\nservers: 3\nseed: 3\n---\nrun settled\nS1 create /a "1"\nrun settled\n';

@@ -1,10 +1,10 @@
 import { currentTrace } from '../../../engine/runs/selectors';
 import { endOf, lastStep } from '../../../engine/runs/timeline';
 import type { Player, PlayerActions } from '../contract';
-import { hasNewsAhead } from '../live/cluster-status';
 import { atViewPosition } from '../position';
 import { headlineScene } from '../story/played-run';
 import { currentScene, sceneAt, stopOf, toldRun } from '../story/told-run';
+import { hasNewsAhead } from './cluster-status';
 import { hasEnded, type Store } from './transport';
 
 /** Moves from sentence to sentence and from chapter to chapter. */

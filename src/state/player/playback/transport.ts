@@ -10,10 +10,6 @@ import { withTrace } from '../branches/branches';
 import type { Player, PlayerActions, PlayerState } from '../contract';
 import { lifeAfter, lived } from '../live/life';
 import { atViewPosition, newsOf, type Position, storedPosition, throttle } from '../position';
-import { preparedStart } from '../start/prepared-start';
-import { tellMore } from '../story/partly-told';
-import { playedRun } from '../story/played-run';
-import { isTold, livesOn, wholeStory } from '../story/story-end';
 import {
   advance,
   type Halt,
@@ -23,8 +19,12 @@ import {
   nextOf,
   nextPlace,
   steppedTo,
-} from './advance';
-import { startOfStories } from './beginning';
+} from '../run/advance';
+import { preparedStart } from '../start/prepared-start';
+import { startOfStories } from '../story/beginning';
+import { tellMore } from '../story/partly-told';
+import { playedRun } from '../story/played-run';
+import { isTold, livesOn, wholeStory } from '../story/story-end';
 import { isMoving } from './is-moving';
 import { paceOf } from './known-pace';
 import { type Clock, createPlayback } from './playback';

@@ -7,7 +7,7 @@ import { isInvitation, isNote } from '../../../engine/story/notes';
 import type { Scene } from '../../../engine/story/telling';
 import { isChanged } from '../branches/branches';
 import type { PlayerState } from '../contract';
-import { starPoint } from '../points/star';
+import { starPoint } from './star-point';
 
 /**
  * Asks for the kill above the key scenes that follow the first one of a tab. A script with more to show than one request

@@ -14,8 +14,8 @@ import { type Scene, type Telling, tell } from '../../../engine/story/telling';
 import { withoutHandling } from '../../../engine/story/without-handling';
 import { noteFor, sharedSteps } from '../branches/branches';
 import type { Language, PlayerState } from '../contract';
+import { usedLast } from '../run/used-last';
 import { toldTrace } from './partly-told';
-import { usedLast } from './used-last';
 
 /** The current run as the page tells it, and the clock of its reader. */
 export interface ToldRun {

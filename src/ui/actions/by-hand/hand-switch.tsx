@@ -1,6 +1,6 @@
 import type { JSX } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
-import { isByHandNow } from '../../../state/player/acts/by-hand';
+import { isByHandNow } from '../../../state/player/run/by-hand';
 import { usePlayer } from '../../../state/player/use-player';
 import { Button } from '../../controls';
 import './by-hand.css';

@@ -4,7 +4,7 @@ import { nameIn } from '../../../engine/kernel/world';
 import { asDrawn, messageLabel } from '../../../engine/story/message-label';
 import { currentRun } from '../../../state/page/current-run';
 import { usePageStore } from '../../../state/page/use-page';
-import { deliverOldest } from '../../../state/player/acts/by-hand';
+import { deliverOldest } from '../../../state/player/run/by-hand';
 import { usePlayerStore } from '../../../state/player/use-player';
 import { textFields } from '../../keys/text-fields';
 import { useKeys } from '../../keys/use-keys';

@@ -1,7 +1,7 @@
 import type { CSSProperties, JSX } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import { useShowsAllOutcomes } from '../../../state/page/crash-panel';
-import type { CrashSheet } from '../../../state/player/points/crash-sheet';
+import type { CrashSheet } from '../../../state/player/acts/crash-sheet';
 import { LiveText } from '../../controls/live-text';
 import { returnsFocus } from '../../controls/return-focus';
 import { useCrashSheet } from '../../hooks/use-crash-sheet';

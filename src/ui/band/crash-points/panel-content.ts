@@ -2,7 +2,7 @@ import type { Aftermath, CrashOutcome, CrashTable } from '../../../engine/contra
 import type { Heard } from '../../../engine/contract/receipt';
 import type { Translate } from '../../../engine/i18n/translator';
 import { fateText, heardText, tagOf } from '../../../engine/story/receipts';
-import type { CrashRow, CrashSheet } from '../../../state/player/points/crash-sheet';
+import type { CrashRow, CrashSheet } from '../../../state/player/acts/crash-sheet';
 
 /** The panel in words. It has no outcome that the user should still guess, so no drawing can give one away. */
 export interface PanelContent {

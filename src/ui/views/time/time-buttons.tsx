@@ -1,6 +1,6 @@
 import type { JSX } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
-import { endNote, hasNewsAhead } from '../../../state/player/live/cluster-status';
+import { endNote, hasNewsAhead } from '../../../state/player/playback/cluster-status';
 import { isMoving } from '../../../state/player/playback/is-moving';
 import { usePlayer } from '../../../state/player/use-player';
 import { useIsOver } from '../../layout/use-story';

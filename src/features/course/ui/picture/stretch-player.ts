@@ -12,9 +12,9 @@ import { secondAt } from '../../../../engine/story/reading';
 import { type Telling, tellInParts } from '../../../../engine/story/telling';
 import { openPlayer, type Shown, sealedPlayer } from '../../../../state/page/study-player';
 import type { PlayerState, PlayerStore } from '../../../../state/player/contract';
-import { isBroken } from '../../../../state/player/playback/advance';
 import { isMoving } from '../../../../state/player/playback/is-moving';
 import { hasEnded } from '../../../../state/player/playback/transport';
+import { isBroken } from '../../../../state/player/run/advance';
 import { toldRun } from '../../../../state/player/story/told-run';
 
 /** `coming`: the stretch has not reached its end. `own`: the user has acted, or has gone beyond it. */

@@ -6,8 +6,8 @@ import type { CrashStart } from '../../../engine/runs/crash-points/start';
 import { type Strike, strike } from '../../../engine/runs/crash-points/strike';
 import type { Work } from '../../../engine/runs/crash-points/work';
 import type { PlayerState } from '../contract';
+import { pendingPoint, playedPoint } from '../story/played-point';
 import { lastPlay, startOf } from './play-point';
-import { pendingPoint, playedPoint } from './played';
 
 /** All that the panel of crash points shows. */
 export interface CrashSheet {

@@ -10,17 +10,17 @@ import { maxBranches } from '../../../engine/runs/limits';
 import { currentBranch, currentTrace } from '../../../engine/runs/selectors';
 import { instantOf, lastStep } from '../../../engine/runs/timeline';
 import { receiptOf } from '../../../engine/story/receipts';
-import { longestLog } from '../acts/acting';
 import { withTrace } from '../branches/branches';
 import type { Forked } from '../branches/fork';
-import { longestHistory, remembering } from '../branches/history';
 import type { PlayerState } from '../contract';
 import type { Store } from '../playback/transport';
 import { beginTelling } from '../story/partly-told';
+import type { PlayedPoint } from '../story/played-point';
+import { keptStart } from '../story/point-origin';
+import type { ReachedPoint } from '../story/star-point';
 import { storyOfAct } from '../story/story-end';
-import { keptStart } from './origin';
-import type { PlayedPoint } from './played';
-import type { ReachedPoint } from './star';
+import { longestLog } from './acting';
+import { longestHistory, remembering } from './history';
 
 /** With this many branches, a point replaces the one before it. So clicks never use up the branches, and links stay short. */
 const manyBranches = 10;

@@ -1,10 +1,10 @@
 import { currentTrace } from '../../../engine/runs/selectors';
 import type { PlayerState, PlayerStore } from '../contract';
-import { isBroken } from '../playback/advance';
-import { isMoving } from '../playback/is-moving';
-import { hasEnded } from '../playback/transport';
 import { newsOf } from '../position';
+import { isBroken } from '../run/advance';
 import { clusterStatus } from './cluster-status';
+import { isMoving } from './is-moving';
+import { hasEnded } from './transport';
 
 export interface LifeOptions {
   /** As in `PlayerState`. Without it, only heartbeats follow the story. */

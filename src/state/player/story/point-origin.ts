@@ -5,7 +5,7 @@ import type { CrashStart, Origin } from '../../../engine/runs/crash-points/start
 import { currentTrace } from '../../../engine/runs/selectors';
 import { isChanged } from '../branches/branches';
 import type { PlayerState } from '../contract';
-import { playedPoint } from './played';
+import { playedPoint } from './played-point';
 
 export const isUntouchedTab = (state: PlayerState): boolean => state.isTabRun && !isChanged(state);
 

@@ -4,10 +4,10 @@ import type { Branch } from '../../../engine/runs/made-run';
 import type { Notice } from '../../../engine/runs/notice';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { instantOf, lastStep } from '../../../engine/runs/timeline';
+import { descendants, neighbour } from '../branches/branch-tree';
 import type { PlayerActions, PlayerState } from '../contract';
 import { onBranch } from '../playback/looking';
 import type { Store } from '../playback/transport';
-import { descendants, neighbour } from './branch-tree';
 import { remembering } from './history';
 
 /** A link and a saved run take no longer names. */

@@ -1,11 +1,11 @@
 import { currentTrace } from '../../../engine/runs/selectors';
-import { isByHandNow } from '../acts/by-hand';
 import type { PlayerState } from '../contract';
-import { isBroken } from '../playback/advance';
-import { isMoving } from '../playback/is-moving';
-import { hasEnded } from '../playback/transport';
+import { firstStretch, isFull } from '../live/live-stretch';
+import { isBroken } from '../run/advance';
+import { isByHandNow } from '../run/by-hand';
 import { livesOn } from '../story/story-end';
-import { firstStretch, isFull } from './live-stretch';
+import { isMoving } from './is-moving';
+import { hasEnded } from './transport';
 
 /** `rushing`: to a distant event. `paused`: by the user, with news to come. `long`: paused, because the copy has grown too much. */
 export type ClusterStatus = 'idle' | 'busy' | 'rushing' | 'paused' | 'long' | 'full';

@@ -7,8 +7,8 @@ import { type Strike, strike } from '../../../engine/runs/crash-points/strike';
 import { cached, type Work } from '../../../engine/runs/crash-points/work';
 import { currentTrace, runUpTo } from '../../../engine/runs/selectors';
 import type { PlayerState } from '../contract';
-import { livesOn } from '../story/story-end';
-import { isUntouchedTab, keptStart, originOf } from './origin';
+import { isUntouchedTab, keptStart, originOf } from './point-origin';
+import { livesOn } from './story-end';
 
 export interface ReachedPoint {
   readonly start: CrashStart;

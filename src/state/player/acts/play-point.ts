@@ -7,8 +7,8 @@ import { strike } from '../../../engine/runs/crash-points/strike';
 import type { Work } from '../../../engine/runs/crash-points/work';
 import type { PlayerState } from '../contract';
 import type { Store } from '../playback/transport';
-import { keptStart, originOf } from './origin';
-import { type PlayedPoint, playedPoint } from './played';
+import { type PlayedPoint, playedPoint } from '../story/played-point';
+import { keptStart, originOf } from '../story/point-origin';
 import { showPoint } from './show-point';
 
 /** Plays a point of the panel, in the run that was open at the click. `isRetry` asks for the next attempt. */

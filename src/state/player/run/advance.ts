@@ -6,7 +6,7 @@ import { at, lowerBound } from '../../../engine/kernel/vector';
 import type { AnyTrace } from '../../../engine/runs/any-trace';
 import type { Place } from '../../../engine/runs/place-at';
 import { instantOf, lastStep } from '../../../engine/runs/timeline';
-import { usedLast } from '../story/used-last';
+import { usedLast } from './used-last';
 
 /** The page shows a warning at this length. */
 export const manySteps = 90_000;

@@ -3,9 +3,9 @@ import type { StepIndex } from '../../../engine/kernel/ids';
 import type { Sentence } from '../../../engine/kernel/sentence';
 import { ownCommandsAfter } from '../../../engine/runs/command-text';
 import { currentTrace } from '../../../engine/runs/selectors';
-import { sentenceOfAct } from '../acts/act-sentence';
 import { sharedSteps } from '../branches/branches';
 import type { PlayerState } from '../contract';
+import { sentenceOfAct } from './act-sentence';
 
 /** What a run is about. If the user has acted, the summary lists the acts, because that of the scenario no longer fits. */
 export function headingOf(state: PlayerState, t: Translate): Pick<PlayerState, 'title' | 'summary'> {

@@ -2,7 +2,7 @@ import { type Instant, instant } from '../../../engine/kernel/ids';
 import { at } from '../../../engine/kernel/vector';
 import { currentTrace } from '../../../engine/runs/selectors';
 import type { PlayerState, PlayerStore } from '../contract';
-import { toldRun } from '../story/told-run';
+import { toldRun } from './told-run';
 
 /** Moves to where the story begins. */
 export const beginStory = (player: PlayerStore): void => player.getState().seek(startOfStory(player.getState()));
