@@ -127,6 +127,8 @@ describe('the import table', () => {
     ],
     ['src/cli/main.ts', "import { readFileSync } from 'node:fs'; import { x } from '../protocols/gossip';"],
     ['src/engine/kernel/words.ts', "// import 'react';\nexport const text = \"import 'react'\";"],
+    ['src/protocols/gossip/explain/story.ts', "import '../../../engine/contract/story';"],
+    ['src/state/player/story/pace.ts', "import '../contract'; import '../run/advance';"],
     ['src/vite.d.ts', '/// <reference types="vite/client" />'],
   ])('allows %s: %s', (path, text) => {
     expect(judge(path, text)).toEqual([]);
@@ -191,6 +193,12 @@ describe('the import table', () => {
     ['src/helpers/index.ts', 'export const all = [];'],
     ['src/features/practice/model/plan.ts', "import '../ui/study-page';"],
     ['src/cli/logs.ts', "import '../features/real-logs/ui/reading';"],
+    ['src/engine/kernel/world.ts', "import type { Story } from '../contract/story';"],
+    ['src/engine/contract/story.ts', "import '../story/telling';"],
+    ['src/protocols/gossip/model/log.ts', "import '../../../engine/contract/story';"],
+    ['src/state/player/story/pace.ts', "import type { Life } from '../live/life';"],
+    ['src/state/player/acts/acting.ts', "import '../create-player';"],
+    ['src/state/player/helpers/time.ts', 'export const all = [];'],
     ['src/main.ts', 'export const all = [];'],
   ])('refuses %s: %s', (path, text) => {
     expect(judge(path, text)).toHaveLength(1);

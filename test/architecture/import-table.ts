@@ -9,11 +9,16 @@ const models = (names) => within('features', names).map((feature) => `${feature}
 const uiFolders =
   'keys hooks layout controls late files keys-sheet history stage panels actions client caption builder views band header modal screen page';
 
+const playerFolders = within('state/player', 'run branches start story live playback acts');
+/** Every folder of the player reads its state through these. They in turn name some types of the folders. */
+const playerState = within('state/player', 'contract position');
+
 /** A folder imports only from those before it. That includes types and `import()`, but not tests and fixtures. */
 export const order = [
   ...engine(
-    'kernel text i18n scenario histories story messages runs trace-formats checker findings exam sharing questions lessons',
+    'kernel contract text i18n scenario histories story messages runs trace-formats checker findings exam sharing questions lessons',
   ),
+  ...playerFolders,
   ...within('state', 'player page'),
   ...within('ui', uiFolders),
   'protocols',
@@ -39,7 +44,9 @@ const belowModel = ['engine/kernel', 'protocols/shared'];
  */
 const table: Readonly<Record<string, readonly string[]>> = {
   'engine/kernel': [],
-  // Every folder but the kernel may import it.
+  // Whoever may import the kernel may import this too, except the model of a protocol.
+  'engine/contract': ['engine/kernel'],
+  // Every later folder may import it.
   'engine/text': [],
   'engine/i18n': ['@lingui/message-utils'],
   'engine/i18n/languages': [],
@@ -206,7 +213,7 @@ function violationsIn(file: ProjectFile): readonly string[] {
   const allowed = table[from.row];
   if (/^src\/protocols\/[^/]+\/test\//.test(file.path)) return [];
   if (allowed === undefined) return [`${file.path}: ${from.row} is not in the table, so it may hold data and no code`];
-  if (from.row === 'ui' && rankOf(from) < 0) return [`${file.path}: its folder has no place in the order of folders`];
+  if (lacksPlace(from)) return [`${file.path}: its folder has no place in the order of folders`];
   const additions = isTest(file.path) ? (additionsForTests[from.row] ?? testToolsAbove) : [];
   return importsOf(file).flatMap(({ specifier, line }) => {
     const reason =
@@ -219,15 +226,25 @@ function refusal(file: ProjectFile, from: Folder, specifier: string, allowed: re
   if (isTest(`${specifier}.ts`) && !isTest(file.path)) return `'${specifier}' is for tests alone`;
   if (isTest(file.path) && join(dirname(file.path), specifier) === 'test/share') return null;
   const target = targetOf(file.path, specifier);
-  if (!isTest(file.path) && rankOf(target.folder) > rankOf(from))
-    return `'${specifier}' comes after ${from.row} in the order of folders`;
+  if (!isTest(file.path) && comesAfter(target.folder, from))
+    return `'${specifier}' comes after ${order[rankOf(from)] ?? from.row} in the order of folders`;
   const isOwn = target.folder !== null && sameFolder(from, target.folder);
   const isText = target.folder?.row === 'engine/text' && from.row !== 'engine/kernel';
-  if (isOwn || isText || allowed.some((entry) => permits(entry, target, from))) return null;
+  const isContract =
+    target.folder?.row === 'engine/contract' && allowed.includes('engine/kernel') && from.row !== 'protocols/<p>/model';
+  if (isOwn || isText || isContract || allowed.some((entry) => permits(entry, target, from))) return null;
   return `${from.row} may not import '${specifier}'`;
 }
 
 const rankOf = (folder: Folder | null): number => order.findIndex((each) => `${folder?.path}/`.startsWith(`${each}/`));
+
+const comesAfter = (target: Folder | null, from: Folder): boolean =>
+  rankOf(target) > rankOf(from) && !(playerState.includes(target?.path) && playerFolders.includes(order[rankOf(from)]));
+
+const lacksPlace = (folder: Folder): boolean =>
+  /^state\/player\/.+\//.test(folder.path)
+    ? !playerFolders.includes(order[rankOf(folder)])
+    : folder.row === 'ui' && rankOf(folder) < 0;
 
 type Target = { readonly folder: Folder | null; readonly packageName: string | null };
 

@@ -71,7 +71,7 @@ describe('purity', () => {
     const paths = ['src/ui/planted.ts', 'src/engine/kernel/planted.test.ts', 'bench/planted.ts'];
     expect(purityViolations(paths.map((path) => ({ path, text })))).toEqual([]);
     const pure = [
-      ...['kernel', 'scenario', 'trace-formats', 'checker'].map((folder) => `engine/${folder}/a.ts`),
+      ...['kernel', 'contract', 'scenario', 'trace-formats', 'checker'].map((folder) => `engine/${folder}/a.ts`),
       'protocols/gossip/a.ts',
       'features/practice/model/a.ts',
     ];

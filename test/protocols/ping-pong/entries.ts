@@ -1,4 +1,4 @@
-import { entryOf } from '../../engine/kernel/entry';
+import { entryOf } from '../../engine/contract/entry';
 
 import { dialect } from './explain/dialect';
 import { portrait } from './explain/portrait';

@@ -1,4 +1,4 @@
-import type { Dialect } from '../../../engine/kernel/dialect';
+import type { Dialect } from '../../../engine/contract/dialect';
 import { processId } from '../../../engine/kernel/ids';
 import { plainDialect } from '../../shared/plain';
 import { type PingPong, playerMachine } from '../model/player-machine';
