@@ -10,10 +10,10 @@ import type { PageStore } from '../state/page/contract';
 import { runsOf } from '../state/page/current-run';
 import { inCourse } from '../state/player/start/in-course';
 import { algorithmLoaders } from '../ui/late/algorithms';
+import type { Inside } from '../ui/panels/sheet';
 import type { TerminalLoader } from '../ui/panels/terminal';
 import type { AddOns } from '../ui/views/add-ons';
 import { insideLoaders, sheetCatalogue } from '../ui/views/inside/load-inside';
-import type { Inside } from '../ui/views/inside/sheet';
 import { tabRuns } from './protocol-tabs';
 
 /** The parts of each package that have loaded. */

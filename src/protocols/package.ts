@@ -15,9 +15,9 @@ import type { Trace } from '../engine/kernel/trace';
 import type { ProtocolTab } from '../engine/runs/protocol-tab';
 import type { Parts } from '../engine/scenario/parts';
 import type { Overview, ProtocolPanel } from '../ui/panels/panel';
+import type { Inside } from '../ui/panels/sheet';
 import type { Terminal } from '../ui/panels/terminal';
 import type { AddOns } from '../ui/views/add-ons';
-import type { Inside } from '../ui/views/inside/sheet';
 
 /**
  * A protocol, or several that share a model. The page loads this value at once and everything else on demand, so the value

@@ -13,8 +13,8 @@ import type { Subject } from '../../features/practice/model/subjects';
 import type { FigureHeads } from '../../features/practice/ui/figure/built-figure';
 import { drawFigure } from '../../features/practice/ui/figure/draw-figure';
 import { packages } from '../../protocols/packages';
+import type { Inside } from '../../ui/panels/sheet';
 import { sheetCatalogue } from '../../ui/views/inside/load-inside';
-import type { Inside } from '../../ui/views/inside/sheet';
 import type { FigureFiles } from './built-files';
 import { cropSheet, type RenderedFigure } from './crop-sheet';
 

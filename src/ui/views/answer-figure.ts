@@ -2,7 +2,7 @@ import type { JSX } from 'react';
 import type { LanguageTag } from '../../engine/i18n/languages';
 import type { Translate } from '../../engine/i18n/translator';
 import type { RunFigure } from '../../engine/questions/run-figure';
-import type { Inside } from './inside/sheet';
+import type { Inside } from '../panels/sheet';
 
 /** Draws a view as the figure of an answer: as wide as a phone, and as high as it needs. It has no player and no browser. */
 export type DrawAnswerFigure = (figure: RunFigure, context: FigureContext) => DrawnFigure | Promise<DrawnFigure>;

@@ -1,4 +1,4 @@
-import { type Canvas, canvases } from './sheet';
+import { type Canvas, canvases } from '../../panels/sheet';
 
 export interface FittedCanvas {
   readonly canvas: Canvas;

@@ -4,8 +4,8 @@ import { at } from '../../../engine/kernel/vector';
 import type { RunFigure } from '../../../engine/questions/run-figure';
 import { instantOf } from '../../../engine/runs/timeline';
 import { sheetNameIn } from '../../../engine/story/named-view';
+import { canvases } from '../../panels/sheet';
 import { type DrawnFigure, type FigureContext, figureWidth as width } from '../answer-figure';
-import { canvases } from './sheet';
 import { momentAt } from './shown-sheet';
 
 /** A narrow sheet has room for only some processes, so it shows that of the last step. */

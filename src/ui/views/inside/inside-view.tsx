@@ -10,12 +10,12 @@ import { Check, Select, Tabs } from '../../controls';
 import { lateData } from '../../late/late';
 import type { ViewProps } from '../../layout/box';
 import { useStoryMeasures } from '../../layout/use-story';
+import { canvases, type ListedSheet } from '../../panels/sheet';
 import { keepFocus } from '../fill-button';
 import { canvasIn, scrollingCanvasIn } from './canvas-in';
 import { ClientOffer } from './client-offer';
 import { LiveSheet } from './live-sheet';
 import { loadInside } from './load-inside';
-import { canvases, type ListedSheet } from './sheet';
 import { shownSheet } from './shown-sheet';
 import './inside.css';
 

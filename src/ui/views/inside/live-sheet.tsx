@@ -6,8 +6,8 @@ import { currentTrace, worldAtPlayhead } from '../../../engine/runs/selectors';
 import { usePlayer, useThrottledPlayer } from '../../../state/player/use-player';
 import { Button } from '../../controls';
 import { useKeys } from '../../keys/use-keys';
+import { canvases, type Sheet } from '../../panels/sheet';
 import type { FittedCanvas } from './canvas-in';
-import { canvases, type Sheet } from './sheet';
 import { momentAt } from './shown-sheet';
 import { type ChosenDetail, type Detail, DetailContext } from './tappable';
 

@@ -3,7 +3,7 @@ import type { SheetName } from '../../../engine/contract/sheet-names';
 import type { LanguageTag } from '../../../engine/i18n/languages';
 import { loadTexts } from '../../../engine/i18n/load-texts';
 import { assert } from '../../../engine/kernel/assert';
-import type { Inside } from './sheet';
+import type { Inside } from '../../panels/sheet';
 
 /** How to load the sheets of each protocol, by its id. The app fills it. */
 export const insideLoaders = new Map<string, () => Promise<Inside>>();

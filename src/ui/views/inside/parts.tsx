@@ -1,8 +1,8 @@
 import { createContext, type JSX, type ReactNode, use } from 'react';
 import { cutTo, textWidth } from '../../../engine/text/text-width';
 import { wrap } from '../../../engine/text/wrap';
+import { type Canvas, canvases } from '../../panels/sheet';
 import { colours, type Look, looks } from './colours';
-import { type Canvas, canvases } from './sheet';
 
 export interface Point {
   readonly x: number;

@@ -3,9 +3,9 @@ import { stepAt } from '../../../engine/runs/timeline';
 import type { Selection } from '../../../engine/runs/view';
 import { chosenSheet } from '../../../state/page/chosen-sheet';
 import type { PrintedView, PrintedViewProps, PrintRequest } from '../../layout/printed-view';
+import type { Inside } from '../../panels/sheet';
 import { canvasIn } from './canvas-in';
 import { loadInside } from './load-inside';
-import type { Inside } from './sheet';
 import { momentAt, shownSheet } from './shown-sheet';
 
 interface PrintedSheetProps extends Pick<PrintedViewProps, 'run' | 'trace' | 'now' | 'sheet' | 'width'> {

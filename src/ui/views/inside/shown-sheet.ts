@@ -5,7 +5,7 @@ import type { AnyTrace } from '../../../engine/runs/any-trace';
 import { worldOf } from '../../../engine/runs/selectors';
 import type { Selection } from '../../../engine/runs/view';
 import { sceneAt, type ToldRun } from '../../../state/player/story/told-run';
-import type { Inside, Sheet, SheetMoment } from './sheet';
+import type { Inside, Sheet, SheetMoment } from '../../panels/sheet';
 
 export function momentAt(trace: AnyTrace, step: StepIndex, now: Instant, selection: Selection | null): SheetMoment {
   const before = step < 0 ? null : worldOf(trace, stepIndex(step - 1));

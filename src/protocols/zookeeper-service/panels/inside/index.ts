@@ -1,4 +1,4 @@
-import { insideOf, type Sheet } from '../../../../ui/views/inside/sheet';
+import { insideOf, type Sheet } from '../../../../ui/panels/sheet';
 import type { TextFiles, Texts } from '../../../package';
 import { clientSheets, sheets as ensembleSheets, texts as ensembleTexts } from '../../../zookeeper/panels/inside';
 import type { Service } from '../../model/state';

@@ -1,5 +1,5 @@
 import type { Trace } from '../../../../engine/kernel/trace';
-import type { Sheet, SheetMoment } from '../../../../ui/views/inside/sheet';
+import type { Sheet, SheetMoment } from '../../../../ui/panels/sheet';
 import type { ZooKeeper } from '../../../zookeeper/model/state';
 import { ensemblePast, ensembleWorld } from '../../explain/story/ensemble-past';
 import type { Service } from '../../model/state';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { at, toArray } from '../../../../engine/kernel/vector';
 import { isRunning, nameIn, processOf } from '../../../../engine/kernel/world';
-import type { SheetMoment } from '../../../../ui/views/inside/sheet';
+import type { SheetMoment } from '../../../../ui/panels/sheet';
 import { contextOf, logOf } from '../../../zookeeper/explain/ensemble';
 import { handlers } from '../../../zookeeper/model/leader-role';
 import type { ZooKeeper } from '../../../zookeeper/model/state';

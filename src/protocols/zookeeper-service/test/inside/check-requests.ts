@@ -1,7 +1,7 @@
 import { deepStrictEqual as equal, ok } from 'node:assert';
 import { at, toArray } from '../../../../engine/kernel/vector';
 import { nameIn, processOf } from '../../../../engine/kernel/world';
-import type { SheetMoment } from '../../../../ui/views/inside/sheet';
+import type { SheetMoment } from '../../../../ui/panels/sheet';
 import { contextOf, leaderKnownTo } from '../../../zookeeper/explain/ensemble';
 import type { ServerContext, ZooKeeper } from '../../../zookeeper/model/state';
 import { shortZxid } from '../../../zookeeper/model/zxid';

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { mapEntries } from '../../../../engine/kernel/persistent-map';
 import { toArray } from '../../../../engine/kernel/vector';
 import { nameIn } from '../../../../engine/kernel/world';
-import type { SheetMoment } from '../../../../ui/views/inside/sheet';
+import type { SheetMoment } from '../../../../ui/panels/sheet';
 import { servingOf } from '../../model/server/turn';
 import { serverOf } from '../../model/servers-only';
 import type { Service } from '../../model/state';

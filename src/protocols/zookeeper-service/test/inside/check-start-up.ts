@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { toArray } from '../../../../engine/kernel/vector';
 import { isRunning, nameIn, processOf } from '../../../../engine/kernel/world';
-import type { SheetMoment } from '../../../../ui/views/inside/sheet';
+import type { SheetMoment } from '../../../../ui/panels/sheet';
 import { contextOf } from '../../../zookeeper/explain/ensemble';
 import { applyTxn, nodes } from '../../../zookeeper/model/data/data-tree';
 import { diskFiles, savedPart } from '../../../zookeeper/model/data/log-files';

@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { actorOf } from '../../../../engine/kernel/run';
 import { at } from '../../../../engine/kernel/vector';
 import { positionOf } from '../../../../engine/kernel/world';
-import type { SheetMoment } from '../../../../ui/views/inside/sheet';
+import type { SheetMoment } from '../../../../ui/panels/sheet';
 import { contextOf } from '../../../zookeeper/explain/ensemble';
 import type { ZooKeeper } from '../../../zookeeper/model/state';
 import { ballotBoxes, isOpen } from '../../../zookeeper/panels/inside/votes/ballot-boxes';

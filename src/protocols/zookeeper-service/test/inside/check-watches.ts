@@ -2,7 +2,7 @@ import { deepStrictEqual as equal, ok } from 'node:assert';
 import { mapEntries } from '../../../../engine/kernel/persistent-map';
 import { messageOf } from '../../../../engine/kernel/step-event';
 import { at } from '../../../../engine/kernel/vector';
-import type { SheetMoment } from '../../../../ui/views/inside/sheet';
+import type { SheetMoment } from '../../../../ui/panels/sheet';
 import { linkAt, servingOf } from '../../model/server/turn';
 import { clientOf, serverOf } from '../../model/servers-only';
 import type { Service } from '../../model/state';

@@ -2,7 +2,7 @@ import { stepIndex } from '../../../../engine/kernel/ids';
 import { worldAt } from '../../../../engine/kernel/run';
 import { perform } from '../../../../engine/scenario/play';
 import { readScript } from '../../../../engine/scenario/read-script';
-import type { SheetMoment } from '../../../../ui/views/inside/sheet';
+import type { SheetMoment } from '../../../../ui/panels/sheet';
 import { serviceEntry } from '../../entries';
 import type { Service } from '../../model/state';
 

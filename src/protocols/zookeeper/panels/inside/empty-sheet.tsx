@@ -1,7 +1,7 @@
 import type { JSX } from 'react';
+import type { Canvas } from '../../../../ui/panels/sheet';
 import { colours, looks } from '../../../../ui/views/inside/colours';
 import { Lines, Panel, SheetFrame } from '../../../../ui/views/inside/parts';
-import type { Canvas } from '../../../../ui/views/inside/sheet';
 
 interface EmptySheetProps {
   readonly canvas: Canvas;

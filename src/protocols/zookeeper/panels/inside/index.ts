@@ -1,4 +1,4 @@
-import { insideOf, type ListedSheet, type Sheet } from '../../../../ui/views/inside/sheet';
+import { insideOf, type ListedSheet, type Sheet } from '../../../../ui/panels/sheet';
 import type { TextFiles, Texts } from '../../../package';
 import type { ZooKeeper } from '../../model/state';
 import { catchUpSheet } from './catch-up/catch-up-sheet';

@@ -1,4 +1,4 @@
-import type { Sheet } from '../../../../../ui/views/inside/sheet';
+import type { Sheet } from '../../../../../ui/panels/sheet';
 import {
   RequestsDrawing,
   requestsSheet as withoutClients,

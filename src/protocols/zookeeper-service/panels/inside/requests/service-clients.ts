@@ -4,7 +4,7 @@ import { messageOf } from '../../../../../engine/kernel/step-event';
 import type { Step } from '../../../../../engine/kernel/trace';
 import { at, last } from '../../../../../engine/kernel/vector';
 import { isCut, nameIn, type Process, processOf } from '../../../../../engine/kernel/world';
-import type { SheetMoment } from '../../../../../ui/views/inside/sheet';
+import type { SheetMoment } from '../../../../../ui/panels/sheet';
 import { shortened } from '../../../../zookeeper/model/data/txn-text';
 import type { ServerContext } from '../../../../zookeeper/model/state';
 import {

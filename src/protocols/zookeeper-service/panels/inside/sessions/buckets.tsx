@@ -1,10 +1,10 @@
 import type { JSX } from 'react';
 import { useWords } from '../../../../../engine/i18n/use-words';
 import { textWidth } from '../../../../../engine/text/text-width';
+import type { Canvas } from '../../../../../ui/panels/sheet';
 import { colours, looks } from '../../../../../ui/views/inside/colours';
 import { type Folded, fold } from '../../../../../ui/views/inside/fold';
 import { Chip, chipWidth, Glide, Label } from '../../../../../ui/views/inside/parts';
-import type { Canvas } from '../../../../../ui/views/inside/sheet';
 import { Tappable } from '../../../../../ui/views/inside/tappable';
 import { fateText, fitting, seconds } from './session-texts';
 import type { SessionRow } from './sessions';

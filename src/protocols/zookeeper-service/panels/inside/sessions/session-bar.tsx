@@ -1,9 +1,9 @@
 import type { JSX } from 'react';
 import { useWords } from '../../../../../engine/i18n/use-words';
 import { textWidth } from '../../../../../engine/text/text-width';
+import type { Canvas } from '../../../../../ui/panels/sheet';
 import { colours, eraLooks, looks } from '../../../../../ui/views/inside/colours';
 import { Label, Panel, Ring } from '../../../../../ui/views/inside/parts';
-import type { Canvas } from '../../../../../ui/views/inside/sheet';
 import { fitting, remarkText, seconds, sumText } from './session-texts';
 import type { SessionRow } from './sessions';
 import type { TimeAxis } from './time-axis';

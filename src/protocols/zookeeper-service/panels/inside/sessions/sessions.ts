@@ -2,7 +2,7 @@ import type { ProcessId } from '../../../../../engine/kernel/ids';
 import { mapEntries } from '../../../../../engine/kernel/persistent-map';
 import { at, lowerBound, toArray } from '../../../../../engine/kernel/vector';
 import { isCut, isRunning, nameIn, processOf, type World } from '../../../../../engine/kernel/world';
-import type { SheetMoment } from '../../../../../ui/views/inside/sheet';
+import type { SheetMoment } from '../../../../../ui/panels/sheet';
 import type { ServerContext } from '../../../../zookeeper/model/state';
 import { worldAfterStep } from '../../../../zookeeper/panels/inside/recovery-steps';
 import { shownLeader } from '../../../../zookeeper/panels/inside/shown-leader';

@@ -1,7 +1,7 @@
 import type { JSX } from 'react';
 import { useWords } from '../../../../../engine/i18n/use-words';
+import type { Sheet, SheetProps } from '../../../../../ui/panels/sheet';
 import { SheetFrame } from '../../../../../ui/views/inside/parts';
-import type { Sheet, SheetProps } from '../../../../../ui/views/inside/sheet';
 import type { ZooKeeper } from '../../../model/state';
 import { EmptySheet } from '../empty-sheet';
 import { catchUpOf } from './catch-up';

@@ -2,7 +2,7 @@ import type { Instant, ProcessId } from '../../../../../engine/kernel/ids';
 import type { Trace } from '../../../../../engine/kernel/trace';
 import { lowerBound, take, toArray, type Vector } from '../../../../../engine/kernel/vector';
 import { isRunning, nameIn, processOf, type World } from '../../../../../engine/kernel/world';
-import type { SheetMoment } from '../../../../../ui/views/inside/sheet';
+import type { SheetMoment } from '../../../../../ui/panels/sheet';
 import { contextOf, logOf } from '../../../explain/ensemble';
 import { isCut } from '../../../explain/story/overview';
 import { filesFrom } from '../../../model/data/log-files';

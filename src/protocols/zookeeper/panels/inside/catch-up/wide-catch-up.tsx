@@ -1,9 +1,9 @@
 import type { JSX } from 'react';
 import { useWords } from '../../../../../engine/i18n/use-words';
 import { textWidth } from '../../../../../engine/text/text-width';
+import type { Canvas } from '../../../../../ui/panels/sheet';
 import { colours, eraLooks, looks } from '../../../../../ui/views/inside/colours';
 import { Chip, chipWidth, Label, Panel, Ring } from '../../../../../ui/views/inside/parts';
-import type { Canvas } from '../../../../../ui/views/inside/sheet';
 import { epochOf, shortZxid } from '../../../model/zxid';
 import { namesText } from '../names-text';
 import type { CatchUp, LearnerRow } from './catch-up';

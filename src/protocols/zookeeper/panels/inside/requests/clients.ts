@@ -3,7 +3,7 @@ import type { Facts, ProtocolTypes } from '../../../../../engine/kernel/protocol
 import { actorOf } from '../../../../../engine/kernel/run';
 import { at, last } from '../../../../../engine/kernel/vector';
 import type { ClientRequest } from '../../../../../engine/kernel/world';
-import type { SheetMoment } from '../../../../../ui/views/inside/sheet';
+import type { SheetMoment } from '../../../../../ui/panels/sheet';
 import { writeRequest } from '../../../explain/request-text';
 import { shortened } from '../../../model/data/txn-text';
 import type { ServerContext, ZooKeeper } from '../../../model/state';

@@ -1,7 +1,7 @@
 import type { ProcessId } from '../../../../../engine/kernel/ids';
 import { at } from '../../../../../engine/kernel/vector';
 import { nameIn, processOf, type World } from '../../../../../engine/kernel/world';
-import type { SheetMoment } from '../../../../../ui/views/inside/sheet';
+import type { SheetMoment } from '../../../../../ui/panels/sheet';
 import { contextOf, leaderKnownTo, leaderOf, placeOf, type Server, stableOf } from '../../../explain/ensemble';
 import { isOpen } from '../../../explain/story/overview';
 import { quorumSize } from '../../../model/quorum-verifier';

@@ -1,9 +1,9 @@
 import type { JSX } from 'react';
 import type { Translate } from '../../../../../engine/i18n/translator';
 import { useWords } from '../../../../../engine/i18n/use-words';
+import type { Sheet, SheetProps } from '../../../../../ui/panels/sheet';
 import { colours, eraLooks, looks } from '../../../../../ui/views/inside/colours';
 import { Arrow, Chip, chipWidth, Label, Panel, type Rect, SheetFrame } from '../../../../../ui/views/inside/parts';
-import type { Sheet, SheetProps } from '../../../../../ui/views/inside/sheet';
 import { shortened, txnText } from '../../../model/data/txn-text';
 import type { ZooKeeper } from '../../../model/state';
 import { epochOf, shortZxid } from '../../../model/zxid';

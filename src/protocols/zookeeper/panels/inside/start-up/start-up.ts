@@ -3,7 +3,7 @@ import type { Instant } from '../../../../../engine/kernel/ids';
 import { actorOf } from '../../../../../engine/kernel/run';
 import type { Vector } from '../../../../../engine/kernel/vector';
 import { nameIn, processOf, type World } from '../../../../../engine/kernel/world';
-import type { SheetMoment } from '../../../../../ui/views/inside/sheet';
+import type { SheetMoment } from '../../../../../ui/panels/sheet';
 import { contextOf, placeOf, type Server, stableOf } from '../../../explain/ensemble';
 import { sharedLength } from '../../../explain/story/committed';
 import { diskFiles } from '../../../model/data/log-files';

@@ -1,6 +1,6 @@
 import { type ProcessId, processId } from '../../../../../engine/kernel/ids';
 import { isCut, processOf } from '../../../../../engine/kernel/world';
-import type { SheetMoment } from '../../../../../ui/views/inside/sheet';
+import type { SheetMoment } from '../../../../../ui/panels/sheet';
 import { contextOf, type Server } from '../../../explain/ensemble';
 import { quorumSize } from '../../../model/quorum-verifier';
 import type { Ballot, Election, ZooKeeper } from '../../../model/state';

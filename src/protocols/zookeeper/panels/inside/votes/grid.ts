@@ -1,6 +1,6 @@
 import type { ProcessId } from '../../../../../engine/kernel/ids';
+import type { Canvas } from '../../../../../ui/panels/sheet';
 import { type Folded, fold } from '../../../../../ui/views/inside/fold';
-import type { Canvas } from '../../../../../ui/views/inside/sheet';
 import { type BallotBox, isOpen } from './ballot-boxes';
 
 /** A column for each box, and a row for each voter. */

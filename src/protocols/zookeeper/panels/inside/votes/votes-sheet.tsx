@@ -1,8 +1,8 @@
 import type { JSX } from 'react';
 import { useWords } from '../../../../../engine/i18n/use-words';
+import { canvases, type SheetProps } from '../../../../../ui/panels/sheet';
 import { colours, looks } from '../../../../../ui/views/inside/colours';
 import { Label, More, Panel, SheetFrame } from '../../../../../ui/views/inside/parts';
-import { canvases, type SheetProps } from '../../../../../ui/views/inside/sheet';
 import type { ZooKeeper } from '../../../model/state';
 import { ballotBoxes, isOpen } from './ballot-boxes';
 import { BoxColumn } from './box-column';

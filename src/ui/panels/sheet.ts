@@ -1,9 +1,9 @@
 import type { ComponentType } from 'react';
-import type { Claim } from '../../../engine/contract/story';
-import type { Instant, ProcessId, StepIndex } from '../../../engine/kernel/ids';
-import type { ProtocolTypes } from '../../../engine/kernel/protocol';
-import type { Trace } from '../../../engine/kernel/trace';
-import type { World } from '../../../engine/kernel/world';
+import type { Claim } from '../../engine/contract/story';
+import type { Instant, ProcessId, StepIndex } from '../../engine/kernel/ids';
+import type { ProtocolTypes } from '../../engine/kernel/protocol';
+import type { Trace } from '../../engine/kernel/trace';
+import type { World } from '../../engine/kernel/world';
 
 /** What a protocol shows in the view Inside. */
 export interface Inside<P extends ProtocolTypes = ProtocolTypes> {
