@@ -27,7 +27,7 @@ export interface CheckCase {
 export async function measureCheck({ protocol, plan, hasNoRequests }: CheckCase) {
   const owner = packages.find(({ protocols }) => protocols.includes(protocol));
   const entry = (await owner?.load())?.entries.find((each) => each.protocol.id === protocol);
-  const model = (await owner?.explain())?.models?.find((each) => each.protocol.id === protocol);
+  const model = (await owner?.parts.explain())?.models?.find((each) => each.protocol.id === protocol);
   if (entry === undefined || model === undefined) return null;
   const setup = smallSetup(entry, model, plan, []);
   assert(setup.ok, 'the benchmark has valid setups');

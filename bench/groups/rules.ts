@@ -12,7 +12,7 @@ export async function ruleFigures(bench: Bench): Promise<readonly Figure[]> {
   bench.say('written rules');
   const sandbox = await loadSandbox();
   const entries = (await Promise.all(packages.map(({ load }) => load()))).flatMap((each) => each.entries);
-  const exams = (await Promise.all(packages.map((each) => each.exams?.()))).flatMap((each) => each?.exams ?? []);
+  const exams = (await Promise.all(packages.map((each) => each.parts.exams?.()))).flatMap((each) => each?.exams ?? []);
   const verdicts = data.versions.map(({ rule, source }) => {
     const exam = exams.find(({ rules }) => rules.some(({ name }) => name === rule));
     const entry = entries.find(({ protocol }) => protocol === exam?.model.protocol);

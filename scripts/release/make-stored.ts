@@ -71,7 +71,7 @@ export async function makeFindings(visit: Visit): Promise<readonly Samples['link
 
 /** A link to a run without a rule for each model: a shipped one, or else a new cluster without the rule of its first trial. */
 async function withoutRule(): Promise<readonly { readonly name: string; readonly start: string }[]> {
-  const models = (await Promise.all(packages.map(({ explain }) => explain()))).flatMap(({ models = [] }) => models);
+  const models = (await Promise.all(packages.map(({ parts }) => parts.explain()))).flatMap(({ models = [] }) => models);
   const shipped = examples({ hasRuleOff: true }).map(({ scenario }) => playerOf(scenario));
   const starts = new Map(models.map((model) => [model.protocol.id, model.trials]));
   return Promise.all(

@@ -24,7 +24,7 @@ export async function inputsOf(scenario: string): Promise<readonly unknown[]> {
 }
 
 export const allExams = async (): Promise<readonly Exam[]> =>
-  (await Promise.all(packages.map((each) => each.exams?.()))).flatMap((each) => each?.exams ?? []);
+  (await Promise.all(packages.map((each) => each.parts.exams?.()))).flatMap((each) => each?.exams ?? []);
 
 /** For each rule, the first drill in which its inputs have the most fields. */
 export async function makeRuleInputs(): Promise<readonly Samples['rule-inputs'][]> {

@@ -4,10 +4,9 @@ import { useWordsOf, WordsContext } from '../engine/i18n/use-words';
 import type { PageStore } from '../state/page/contract';
 import { PageProvider } from '../state/page/use-page';
 import { useFieldLimits } from '../ui/hooks/use-field-limits';
-import { TerminalContext } from '../ui/panels/terminal';
 import { AddOnsContext } from '../ui/views/add-ons';
 import { ErrorBoundary } from './error-boundary';
-import { addOnsOf, loadTerminal } from './registry';
+import { addOnsOf } from './registry';
 
 /** Gives the views their stores and their texts, and shows an error in their place. */
 export function PageFrame({ page, children }: { readonly page: PageStore; readonly children: ReactNode }): JSX.Element {
@@ -17,9 +16,7 @@ export function PageFrame({ page, children }: { readonly page: PageStore; readon
     <ErrorBoundary page={page}>
       <PageProvider page={page}>
         <WordsContext value={words}>
-          <AddOnsContext value={addOnsOf}>
-            <TerminalContext value={loadTerminal}>{children}</TerminalContext>
-          </AddOnsContext>
+          <AddOnsContext value={addOnsOf}>{children}</AddOnsContext>
         </WordsContext>
       </PageProvider>
     </ErrorBoundary>

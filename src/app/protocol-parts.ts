@@ -3,31 +3,19 @@ import type { Measured } from '../engine/runs/counted-write';
 import type { Registry } from '../engine/runs/registry';
 import type { BuildOffer } from '../engine/runs/start/cluster-draft';
 import type { Explanation, ProtocolViews } from '../protocols/package';
-import { packages } from '../protocols/packages';
-import { explaining } from '../state/page/talk/speaker-notes';
 import type { Overview } from '../ui/panels/panel';
 import { costsOverviews } from './costs/overview';
+import { partLoader } from './registry';
 
-export type ProtocolParts = Partial<Explanation> & ProtocolViews;
+export type ToolParts = Partial<Explanation> & ProtocolViews;
 
-const loading = new Map<string, Promise<ProtocolParts>>();
-
-/** Loads the parts of a protocol that the first picture does not need. Returns the same promise each time, as `use` requires. */
-export function partsOf(protocol: string): Promise<ProtocolParts> {
-  const known = loading.get(protocol) ?? load(protocol);
-  loading.set(protocol, known);
-  // Another attempt may succeed when the network is back.
-  known.catch(() => loading.delete(protocol));
-  return known;
-}
-
-async function load(protocol: string): Promise<ProtocolParts> {
-  const found = packages.find(({ protocols }) => protocols.includes(protocol));
-  const none = { panels: [], overview: null };
-  const [parts, panels] = await Promise.all([found?.explain(), found?.panels?.()]);
-  const explanation = parts?.explanations[protocol];
-  if (explanation !== undefined) explaining.setState({ [protocol]: explanation.explainer });
-  return { ...none, ...explanation, ...panels };
+/** The explanation and the panels of a protocol, which most tools need together. */
+export async function partsOf(protocol: string): Promise<ToolParts> {
+  const [explained, panels] = await Promise.all([
+    partLoader.load('explain', protocol),
+    partLoader.load('panels', protocol),
+  ]);
+  return { panels: [], overview: null, ...explained?.explanations[protocol], ...panels };
 }
 
 /** The tables that compare many runs, of one family of protocols or of all, and the tools of each protocol. */
@@ -40,16 +28,16 @@ export async function loadOverviews({ entries }: Registry): Promise<readonly Ove
 
 /** What the checker knows about these protocols. */
 export async function loadModels({ entries }: Pick<Registry, 'entries'>): Promise<readonly Model[]> {
-  const explained = await Promise.all(packages.map(({ explain }) => explain()));
-  return explained
-    .flatMap((each) => each.models ?? [])
+  const explained = await Promise.all(entries.map(({ protocol }) => partLoader.load('explain', protocol.id)));
+  return [...new Set(explained)]
+    .flatMap((each) => each?.models ?? [])
     .filter((model) => entries.some(({ protocol }) => protocol.id === model.protocol.id));
 }
 
 /** By the id of the protocol. */
 export async function loadExplainers({
   entries,
-}: Pick<Registry, 'entries'>): Promise<ReadonlyMap<string, ProtocolParts['explainer']>> {
+}: Pick<Registry, 'entries'>): Promise<ReadonlyMap<string, ToolParts['explainer']>> {
   const parts = await Promise.all(entries.map(({ protocol }) => partsOf(protocol.id)));
   return new Map(entries.map(({ protocol }, i) => [protocol.id, parts[i]?.explainer]));
 }

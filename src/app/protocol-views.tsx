@@ -8,10 +8,10 @@ import { usePair } from '../state/page/use-page';
 import { usePlayer, usePlayerStore } from '../state/player/use-player';
 import { ExplainerContext } from '../ui/caption/explainer-context';
 import { lateData } from '../ui/late/late';
-import { type ProtocolParts, partsOf } from './protocol-parts';
+import { partsOf, type ToolParts } from './protocol-parts';
 
 const lateParts = lateData(partsOf);
-const useParts = (): ProtocolParts => use(lateParts(usePlayer((state) => state.entry.protocol.id)));
+const useParts = (): ToolParts => use(lateParts(usePlayer((state) => state.entry.protocol.id)));
 
 /** The inspector with the panels of the current protocol. */
 export function ProtocolInspector(): JSX.Element {

@@ -1,5 +1,3 @@
-import * as firstProtocol from 'virtual:first-protocol';
-import type { Algorithm } from '../engine/contract/algorithm';
 import type { ProtocolEntry } from '../engine/contract/entry';
 import type { LanguageTag } from '../engine/i18n/languages';
 import { addTextSource, loadTexts, textSourceOf } from '../engine/i18n/load-texts';
@@ -9,16 +7,14 @@ import { packages } from '../protocols/packages';
 import type { PageStore } from '../state/page/contract';
 import { runsOf } from '../state/page/current-run';
 import { inCourse } from '../state/player/start/in-course';
-import { algorithmLoaders } from '../ui/late/algorithms';
-import type { Inside } from '../ui/panels/sheet';
-import type { TerminalLoader } from '../ui/panels/terminal';
+import type { PartLoader } from '../ui/panels/part-loader';
 import type { AddOns } from '../ui/views/add-ons';
-import { insideLoaders, sheetCatalogue } from '../ui/views/inside/load-inside';
+import { createPartLoader } from './create-part-loader';
 import { tabRuns } from './protocol-tabs';
 
-/** The parts of each package that have loaded. */
+/** What the runs of each package need, as far as it has loaded. */
 const loaded = new Map<ProtocolPackage, Registry & { readonly addOns?: AddOns | undefined }>();
-const withTexts = new Set<ProtocolPackage | Algorithm | Inside>();
+const withTexts = new Set<ProtocolPackage>();
 const complete = new Set<ProtocolPackage>();
 
 /** All protocols and scenarios that have loaded so far. */
@@ -39,24 +35,12 @@ export function loadedRegistry(): Registry {
 export const addOnsOf = ({ story }: ProtocolEntry): AddOns | undefined =>
   [...loaded.values()].find(({ entries }) => entries.some((entry) => entry.story === story))?.addOns;
 
-export const loadTerminal: TerminalLoader = async (page, protocol) => {
-  const owner = packages.find(
-    ({ terminal, protocols, replaces }) => terminal && [...protocols, replaces?.protocol].includes(protocol),
-  );
-  if (owner?.terminal === undefined) return null;
-  const [{ terminal }] = await Promise.all([owner.terminal(), loadProtocols(page, owner.protocols)]);
-  return terminal;
-};
+export const partLoader: PartLoader = createPartLoader(packages, loadPackages);
 
-/** What the page starts with: the first protocol, and its first scenario. */
-export function firstRegistry(): Registry {
-  const [first] = packages;
-  const { files, entries, parts } = firstProtocol;
-  addTexts(first, files);
-  offerAlgorithms(first);
-  offerInside(first);
-  loaded.set(first, { entries, scenarios: [{ id: first.firstScenario, parts }] });
-  return loadedRegistry();
+/** Registers a package with only some of its scenarios. The others load on demand. */
+export function addPartly(owner: ProtocolPackage, files: ProtocolFiles, registry: Registry): void {
+  addTexts(owner, files);
+  loaded.set(owner, registry);
 }
 
 /** Loads these protocols, or all, with their scenarios and texts. The players can then open them. */
@@ -88,8 +72,6 @@ async function loadWhole(wanted: ProtocolPackage, language: LanguageTag): Promis
     wanted.load(),
     wanted.addOns?.(),
   ]);
-  offerAlgorithms(wanted);
-  offerInside(wanted);
   const sources = Object.entries(scenarios).map(([path, parts]) => ({ id: baseName(path), parts }));
   loaded.set(wanted, { entries, scenarios: sources.toSorted(inCourse(groups)), addOns: own?.addOns });
   complete.add(wanted);
@@ -98,31 +80,6 @@ async function loadWhole(wanted: ProtocolPackage, language: LanguageTag): Promis
 function addTexts(owner: ProtocolPackage, files: ProtocolFiles): void {
   if (!withTexts.has(owner)) addTextSource(textSourceOf(files.texts(), () => owner.catalogue ?? owner.name));
   withTexts.add(owner);
-}
-
-function offerAlgorithms({ algorithms: load, protocols }: ProtocolPackage): void {
-  if (load === undefined) return;
-  for (const id of protocols)
-    algorithmLoaders.set(id, async (): Promise<Algorithm | undefined> => {
-      const { algorithms, texts } = await load();
-      const algorithm = algorithms[id];
-      if (algorithm && !withTexts.has(algorithm)) {
-        addTextSource(textSourceOf(texts(), () => algorithm.catalogue));
-        withTexts.add(algorithm);
-      }
-      return algorithm;
-    });
-}
-
-function offerInside({ inside: load, protocols }: ProtocolPackage): void {
-  if (load === undefined) return;
-  for (const id of protocols)
-    insideLoaders.set(id, async (): Promise<Inside> => {
-      const { inside, texts } = await load();
-      if (!withTexts.has(inside)) addTextSource(textSourceOf(texts(), sheetCatalogue));
-      withTexts.add(inside);
-      return inside;
-    });
 }
 
 /** `./main.txt` is `main`. */

@@ -30,7 +30,7 @@ const silenceMs = 3000;
 export const allModels = (): Promise<readonly Model[]> => modelsOf(packages);
 
 const modelsOf = async (owners: readonly ProtocolPackage[]): Promise<readonly Model[]> =>
-  (await Promise.all(owners.map(({ explain }) => explain()))).flatMap(({ models = [] }) => models);
+  (await Promise.all(owners.map(({ parts }) => parts.explain()))).flatMap(({ models = [] }) => models);
 
 /** Explores every run of the cluster of a scenario. It does not follow the order of its commands. `notify` gets a line if that takes long. */
 export async function check(request: CheckRequest, notify?: (line: string) => void): Promise<Answer> {

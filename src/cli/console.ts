@@ -130,7 +130,7 @@ async function fieldsOfFirstShell(): Promise<Naming> {
 }
 
 async function shellOf(protocol: string): Promise<Seat['shell'] | undefined> {
-  const explained = await packages.find(({ protocols }) => protocols.includes(protocol))?.explain();
+  const explained = await packages.find(({ protocols }) => protocols.includes(protocol))?.parts.explain();
   return explained?.explanations[protocol]?.shell;
 }
 

@@ -26,7 +26,7 @@ export async function loadRows({ file, text }: Source, language: LanguageTag): P
   // A wrong command such as `crash 7` must get the message for a scenario.
   const areLogs = 2 * rows.filter(({ isSurelyLog }) => isSurelyLog).length > rows.length;
   if (!areLogs || rows.length < (refused ? 1 : 2) || !rows.some(({ source }) => /\d/.test(source))) return null;
-  const explained = await Promise.all(packages.map(({ explain }) => explain()));
+  const explained = await Promise.all(packages.map(({ parts }) => parts.explain()));
   const [best] = explained
     .flatMap(({ explanations }) => Object.entries(explanations))
     .flatMap(([protocol, { form }]) => {

@@ -39,7 +39,7 @@ export async function rule(request: RuleRequest): Promise<Answer> {
 }
 
 async function listed(language: string): Promise<readonly Listed[]> {
-  const exams = (await Promise.all(packages.map((each) => each.exams?.()))).flatMap((each) => each?.exams ?? []);
+  const exams = (await Promise.all(packages.map((each) => each.parts.exams?.()))).flatMap((each) => each?.exams ?? []);
   return exams.flatMap((exam) =>
     exam.rules.map((rule) => {
       const texts = exam.texts[language]?.[rule.name];

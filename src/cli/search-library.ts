@@ -15,7 +15,7 @@ export async function loadSearchLibrary(): Promise<Library> {
   // A crash point is found by its name in any language.
   await Promise.all(languages.map(loadTexts));
   const entries = await loadEntries(everyProtocol, languages);
-  const explained = await Promise.all(packages.map(({ explain }) => explain()));
+  const explained = await Promise.all(packages.map(({ parts }) => parts.explain()));
   const hints = explained.flatMap(({ searchHints }) => searchHints ?? []);
   const models = explained.flatMap((each) => each.models ?? []);
   const measured = entries.filter(({ protocol }) =>

@@ -6,7 +6,7 @@ import { packages } from '../../src/protocols/packages';
 import { played, randomMoves } from '../scenarios/random-play';
 
 const algorithms = {};
-for (const each of packages) Object.assign(algorithms, (await each.algorithms()).algorithms);
+for (const each of packages) Object.assign(algorithms, (await each.parts.algorithms()).algorithms);
 
 it.each([
   ...Object.keys(algorithms).flatMap((id) => (id.startsWith('zookeeper') ? [] : `protocol: ${id}`)),

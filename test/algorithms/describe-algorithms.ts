@@ -88,7 +88,7 @@ export function describeAlgorithms(owner: ProtocolPackage, moreRuns: () => reado
     let algorithms: Readonly<Record<string, Algorithm>>;
     let found: ReturnType<typeof survey>;
     beforeAll(async () => {
-      ({ algorithms } = await owner.algorithms());
+      ({ algorithms } = await owner.parts.algorithms());
       const runs = [...scenariosIn(new URL('scenarios/', owner.home)), ...moreRuns()];
       found = survey(
         algorithms,

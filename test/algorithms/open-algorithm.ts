@@ -20,7 +20,7 @@ export async function openAlgorithm(owner: ProtocolPackage, id: string) {
   });
   const { entry } = player.getState();
   const trace = currentTrace(player.getState());
-  const algorithm = (await owner.algorithms()).algorithms[entry.protocol.id];
+  const algorithm = (await owner.parts.algorithms()).algorithms[entry.protocol.id];
   provideTexts('en', { [algorithm.catalogue]: JSON.parse(read('algorithm/words/en.json')) });
   const source = { algorithm, entry, trace, t: createTranslator('en') };
   const listings = allListings(algorithm, trace.head.world);

@@ -8,7 +8,7 @@ import { tell } from '../../src/engine/story/telling';
 import { packages } from '../../src/protocols/packages';
 import { toldStep } from '../../src/ui/views/algorithm/told-step';
 
-const loaded = await Promise.all(packages.map((each) => each.algorithms?.()));
+const loaded = await Promise.all(packages.map((each) => each.parts.algorithms?.()));
 const algorithms = Object.assign({}, ...loaded.map((each) => each?.algorithms));
 
 export function sentencesOf(trace: AnyTrace) {

@@ -9,7 +9,9 @@ export const sandbox = await loadSandbox();
 
 export const entries = (await Promise.all(packages.map(({ load }) => load()))).flatMap((each) => each.entries);
 export const owners = await Promise.all(
-  packages.filter(({ exams }) => exams).map(async ({ name, home, exams }) => ({ name, home, ...(await exams()) })),
+  packages
+    .filter(({ parts }) => parts.exams)
+    .map(async ({ name, home, parts }) => ({ name, home, ...(await parts.exams()) })),
 );
 const exams = owners.flatMap((each) => each.exams);
 export const rules = exams.flatMap((exam) => exam.rules);

@@ -43,7 +43,7 @@ describe('a run with a wrong rule', () => {
     const narrated = toArray(trace.steps).flatMap((step) => entry.portrait.narrate(trace, step));
     expect.soft(narrated.filter(({ id }) => id.startsWith(`${catalogue}.because.`))).toEqual([]);
 
-    const { algorithms } = await packages.find(({ name }) => name === catalogue).algorithms();
+    const { algorithms } = await packages.find(({ name }) => name === catalogue).parts.algorithms();
     const { rows } = sheetOf({ algorithm: algorithms[entry.protocol.id], entry, trace, t }, at(trace.steps, crux.step));
     const lit = rows.findIndex(({ look }) => look === 'lit');
     expect([rows[lit]?.writable, rows[lit + 1]?.pieces[0].text]).toEqual([rule, source.split('\n')[0]]);

@@ -22,8 +22,8 @@ const mostSentences = 5;
 const everyNth = 13;
 
 const explainers = new Map<string, Explainer<ProtocolTypes>>();
-for (const { explain } of packages)
-  for (const [id, { explainer }] of Object.entries((await explain()).explanations)) explainers.set(id, explainer);
+for (const { parts } of packages)
+  for (const [id, { explainer }] of Object.entries((await parts.explain()).explanations)) explainers.set(id, explainer);
 
 function explainerOf({ protocol }: ProtocolEntry): Explainer<ProtocolTypes> {
   const explainer = explainers.get(protocol.id);

@@ -10,7 +10,7 @@ import { type LiveExercise, liveExercise } from '../../src/features/practice/mod
 import { packages } from '../../src/protocols/packages';
 import { scriptOf } from '../../src/protocols/shared/test/script';
 
-const explained = await Promise.all(packages.map(({ explain }) => explain()));
+const explained = await Promise.all(packages.map(({ parts }) => parts.explain()));
 
 function askAfter(text: string, share = 1, earlier: readonly LiveExercise[] = []) {
   const script = scriptOf(text, entries);

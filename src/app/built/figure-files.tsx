@@ -45,7 +45,7 @@ export async function renderFigure(figure: RunFigure, language: LanguageTag): Pr
 }
 
 async function loadSheets(protocol: string): Promise<Inside> {
-  const loaded = await packages.find(({ protocols }) => protocols.includes(protocol))?.inside?.();
+  const loaded = await packages.find(({ protocols }) => protocols.includes(protocol))?.parts.inside?.();
   assert(loaded !== undefined, 'the protocol has sheets');
   return loaded.inside;
 }

@@ -4,10 +4,13 @@ import { packages } from '../../protocols/packages';
 import type { PageStore } from '../../state/page/contract';
 import type { RouteTo } from '../../state/page/route';
 import { browserClock } from '../../ui/hooks/browser-clock';
-import { loadProtocols } from '../registry';
+import { loadProtocols, partLoader } from '../registry';
 
 export async function ruleOver(page: PageStore): Promise<ComponentType<RouteTo<'rule'>>> {
-  const [registry, ...loaded] = await Promise.all([loadProtocols(page), ...packages.map((each) => each.exams?.())]);
+  const [registry, ...loaded] = await Promise.all([
+    loadProtocols(page),
+    ...packages.flatMap(({ protocols }) => protocols.map((id) => partLoader.load('exams', id))),
+  ]);
   const exams = loaded.flatMap((each) => each?.exams ?? []);
   const { entries } = registry;
   const tasks = entries.flatMap((entry) => {

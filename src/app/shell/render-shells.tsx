@@ -8,7 +8,7 @@ import { beginStory } from '../../state/player/story/beginning';
 import { usualPhoneWindow } from '../../ui/layout/designs';
 import { LikelyViewport, type Viewport } from '../../ui/layout/measures';
 import { App } from '../app';
-import { firstRegistry } from '../registry';
+import { firstRegistry } from '../first-registry';
 
 const viewports: Readonly<Record<string, Viewport>> = {
   narrow: usualPhoneWindow,

@@ -10,7 +10,7 @@ import type { Inquiry } from './inquiry';
 import { type Planned, planned, subjectOf } from './plan';
 import { linesOf, replayIn } from './row-words';
 
-export const models = (await Promise.all(packages.map(({ explain }) => explain()))).flatMap(
+export const models = (await Promise.all(packages.map(({ parts }) => parts.explain()))).flatMap(
   (each) => each.models ?? [],
 );
 

@@ -10,10 +10,12 @@ export const atomicCommit: ProtocolPackage = {
   home: import.meta.url,
   protocols: ['two-phase-commit', 'three-phase-commit'],
   load: () => import('./entries'),
-  explain: () => import('./explain'),
-  algorithms: () => import('./algorithm'),
-  panels: () => import('./panels'),
-  exams: () => import('./exam'),
+  parts: {
+    explain: () => import('./explain'),
+    algorithms: () => import('./algorithm'),
+    panels: () => import('./panels'),
+    exams: () => import('./exam'),
+  },
   tabs: [
     {
       name: '2PC',

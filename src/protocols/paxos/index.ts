@@ -10,9 +10,11 @@ export const paxos: ProtocolPackage = {
   home: import.meta.url,
   protocols: ['paxos', 'multi-paxos', 'fast-paxos', 'paxos-commit'],
   load: () => import('./entries'),
-  explain: () => import('./explain'),
-  algorithms: () => import('./algorithm'),
-  exams: () => import('./exam'),
+  parts: {
+    explain: () => import('./explain'),
+    algorithms: () => import('./algorithm'),
+    exams: () => import('./exam'),
+  },
   tabs: [
     {
       name: 'Paxos',

@@ -14,9 +14,11 @@ export const raft: ProtocolPackage = {
   home: import.meta.url,
   protocols: ['raft'],
   load: () => import('./entries'),
-  explain: () => import('./explain'),
-  algorithms: () => import('./algorithm'),
-  exams: () => import('./exam'),
+  parts: {
+    explain: () => import('./explain'),
+    algorithms: () => import('./algorithm'),
+    exams: () => import('./exam'),
+  },
   tabs: [
     {
       name: 'Raft',

@@ -9,8 +9,10 @@ export const sagas: ProtocolPackage = {
   home: import.meta.url,
   protocols: ['saga', 'tcc', 'outbox'],
   load: () => import('./entries'),
-  explain: () => import('./explain'),
-  algorithms: () => import('./algorithm'),
+  parts: {
+    explain: () => import('./explain'),
+    algorithms: () => import('./algorithm'),
+  },
   tabs: [
     {
       name: 'Saga',

@@ -11,12 +11,14 @@ export const zookeeperService: ProtocolPackage = {
   protocols: ['zookeeper-service'],
   replaces: { protocol: 'zookeeper', ifKey: 'clients' },
   load: () => import('./entries'),
-  explain: () => import('./explain'),
-  algorithms: () => import('./algorithm'),
-  inside: () => import('./panels/inside'),
-  panels: () => import('./panels'),
+  parts: {
+    explain: () => import('./explain'),
+    algorithms: () => import('./algorithm'),
+    inside: () => import('./panels/inside'),
+    panels: () => import('./panels'),
+    terminal: () => import('./panels/console/terminal'),
+  },
   addOns: () => import('./panels/add-ons'),
-  terminal: () => import('./panels/console/terminal'),
   opens: {
     // A zoo.cfg under any name, or a compose file. No line of a scenario or of a trace begins like these.
     fits: (name, text) =>

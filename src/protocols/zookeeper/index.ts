@@ -11,11 +11,13 @@ export const zookeeper: ProtocolPackage = {
   home: import.meta.url,
   protocols: ['zookeeper'],
   load: () => import('./entries'),
-  explain: () => import('./explain'),
-  algorithms: () => import('./algorithm'),
-  inside: () => import('./panels/inside'),
-  panels: () => import('./panels'),
-  exams: () => import('./exam'),
+  parts: {
+    explain: () => import('./explain'),
+    algorithms: () => import('./algorithm'),
+    inside: () => import('./panels/inside'),
+    panels: () => import('./panels'),
+    exams: () => import('./exam'),
+  },
   tabs: [
     {
       name: 'ZooKeeper',

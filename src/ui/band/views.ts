@@ -2,14 +2,13 @@ import type { ComponentType } from 'react';
 import type { ProtocolEntry } from '../../engine/contract/entry';
 import { type ViewName, viewNames } from '../../engine/story/view-facts';
 import type { PlayerState } from '../../state/player/contract';
-import { hasAlgorithm } from '../late/algorithms';
 import { type LatePart, late } from '../late/late';
 import type { Box, QuotingProps, ViewProps } from '../layout/box';
 import type { LeastHeight } from '../layout/parts';
 import type { FigureDrawings, FigureRequest, PrintedView, PrintRequest } from '../layout/printed-view';
+import { runHasPart } from '../panels/part-loader';
 import { canvases } from '../panels/sheet';
 import type { DrawAnswerFigure } from '../views/answer-figure';
-import { hasInside } from '../views/inside/load-inside';
 import { hasLogs } from '../views/logs/has-logs';
 import { logsHeight } from '../views/logs/logs-height';
 import { StatesView } from '../views/states/states-view';
@@ -51,7 +50,7 @@ export const views: Readonly<Record<ViewName, View>> = {
   algorithm: {
     Picture: late(async () => (await import('../views/algorithm/algorithm-view')).AlgorithmView),
     figureRoom: { width: 1400, height: 2400 },
-    isOffered: hasAlgorithm,
+    isOffered: (entry) => runHasPart('algorithms', entry),
     loadPrinted: async (request) => (await import('../views/algorithm/printed-algorithm')).loadPrinted(request),
   },
   logs: {
@@ -87,7 +86,7 @@ export const views: Readonly<Record<ViewName, View>> = {
   inside: {
     Picture: late(async () => (await import('../views/inside/inside-view')).InsideView),
     figureRoom: { width: canvases.wide.width, height: 2 * canvases.wide.height },
-    isOffered: hasInside,
+    isOffered: (entry) => runHasPart('inside', entry),
     leastHeight: () => ({ units: canvases.wide.height }),
     loadPrinted: async (request) => (await import('../views/inside/printed-inside')).loadPrinted(request),
     loadAnswerFigure: async () => (await import('../views/inside/inside-figure')).insideFigure,

@@ -1,4 +1,4 @@
-import { type ComponentType, createContext } from 'react';
+import type { ComponentType } from 'react';
 import { createStore } from 'zustand/vanilla';
 import type { ProtocolEntry } from '../../engine/contract/entry';
 import type { Printed } from '../../engine/contract/shell';
@@ -7,7 +7,6 @@ import type { Instant, ProcessId } from '../../engine/kernel/ids';
 import type { Sentence } from '../../engine/kernel/sentence';
 import type { AnyTrace } from '../../engine/runs/any-trace';
 import type { Memory, Paste } from '../../engine/runs/shell-line';
-import type { PageStore } from '../../state/page/contract';
 import type { PlayerStore } from '../../state/player/contract';
 
 /** What a package gives to the console beside the tree. Each trace ends at the moment that the stage shows. */
@@ -70,10 +69,6 @@ export interface Aside {
   readonly text: string;
   readonly isError: boolean;
 }
-
-export type TerminalLoader = (page: PageStore, protocol: string) => Promise<Terminal | null>;
-
-export const TerminalContext = createContext<TerminalLoader>(async () => null);
 
 /** Set it to give the console the focus as soon as it shows. */
 export const isConsoleWanted = createStore<boolean>()(() => false);

@@ -7,7 +7,9 @@ export const pingPong: ProtocolPackage = {
   home: import.meta.url,
   protocols: ['ping-pong'],
   load: () => import('./entries'),
-  explain: () => import('./explain'),
+  parts: {
+    explain: () => import('./explain'),
+  },
   firstScenario: 'first-ping',
   tabs: [{ name: 'Ping', place: 7, protocols: ['ping-pong'], healthyRun: 'first-ping', variants: [] }],
   files: () => import('./files'),

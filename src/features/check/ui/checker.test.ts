@@ -38,7 +38,7 @@ import { decisionIn } from '../../../state/page/checking';
 import { firstOwnAct } from '../../../state/page/compare/differences';
 import { searchAll } from './rules-table';
 
-const models = (await Promise.all(packages.map(({ explain }) => explain()))).flatMap((each) => each.models ?? []);
+const models = (await Promise.all(packages.map(({ parts }) => parts.explain()))).flatMap((each) => each.models ?? []);
 const t = createTranslator('en');
 
 function clusterOf(protocol: string, fields: Readonly<Record<string, unknown>>) {

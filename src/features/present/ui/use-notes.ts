@@ -1,17 +1,18 @@
 import { useCallback, useEffect, useEffectEvent, useMemo, useState, useSyncExternalStore } from 'react';
-import { useStore } from 'zustand';
 import { useWords } from '../../../engine/i18n/use-words';
 import { currentState } from '../../../state/page/current-run';
 import { isOneFile } from '../../../state/page/one-file';
 import { usePresenting } from '../../../state/page/talk/presenting';
-import { explaining, notedIn } from '../../../state/page/talk/speaker-notes';
+import { notedIn } from '../../../state/page/talk/speaker-notes';
 import { keepClock } from '../../../state/page/talk/talk-clock';
 import type { Walk } from '../../../state/page/talk/walk';
 import { usePage, usePageStore, usePair } from '../../../state/page/use-page';
-import type { Player } from '../../../state/player/contract';
+import type { Player, PlayerStore } from '../../../state/player/contract';
 import { atThrottledPosition } from '../../../state/player/position';
 import { usePlayerStore, useRun } from '../../../state/player/use-player';
 import { shownTheme } from '../../../ui/hooks/preferences';
+import { partLoader } from '../../../ui/panels/part-loader';
+import type { Explanation } from '../../../ui/panels/protocol-parts';
 import { type Channel, channelNameOf, type FromNotes, isFromNotes } from './notes-channel';
 import { sessionOf } from './session';
 import { perform } from './use-presenter-keys';
@@ -93,20 +94,29 @@ function useTell(): (channel: Channel, isIdle?: boolean) => void {
   const since = usePresenting((now) => now.since);
   const cover = usePage((page) => page.cover);
   const answer = usePage((page) => page.answer);
-  const explained = useStore(explaining);
   const runs = usePair((pair) => pair?.runs ?? null);
   const [first, second] = [runs?.[0] ?? player, runs?.[1] ?? player];
+  const countExplained = (): number => [first, second].filter(explainerOf).length;
+  const explained = useSyncExternalStore(partLoader.subscribe, countExplained, countExplained);
   const [here, there] = [useRun(first, placeIn), useRun(second, placeIn)];
   // biome-ignore lint/correctness/useExhaustiveDependencies: the other values of the runs only change together with these
   return useCallback(
     (channel, isIdle) => {
-      const shown = [...new Set([first, second])].map((run) => atThrottledPosition(run.getState()));
+      const shown = [...new Set([first, second])].map((run) => ({
+        ...atThrottledPosition(run.getState()),
+        explainer: explainerOf(run),
+      }));
       const { scenario, isPlaying, language } = first.getState();
       const state = { scenario: scenario.id, isPlaying, isBlank, since, language, theme };
       channel.postMessage({ type: 'state', state: { ...state, ...(cover ?? notedIn(shown, t, isIdle, answer)) } });
     },
     [first, second, here, there, cover, answer, explained, t, theme, isBlank, since],
   );
+}
+
+function explainerOf(run: PlayerStore): Explanation['explainer'] | undefined {
+  const { id } = run.getState().entry.protocol;
+  return partLoader.peek('explain', id)?.explanations[id]?.explainer;
 }
 
 /** Lists update at this rate too, and it is fast enough for a reader. */

@@ -11,6 +11,7 @@ import { participant } from './participant';
 import { type CommitHandler, catalogue, doing, ownChoice, say } from './reading';
 
 export const texts = (): TextFiles => import.meta.glob<Texts>('./words/*.json', { import: 'default' });
+export const catalogueOf = (): string => catalogue;
 
 /** Skeen's letters for the states. */
 const letters: Readonly<Record<LocalState, string>> = {

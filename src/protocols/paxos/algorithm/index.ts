@@ -4,8 +4,10 @@ import { basic } from './basic';
 import { commit } from './commit';
 import { fast } from './fast';
 import { multi } from './multi';
+import { catalogue } from './reading';
 
 export const texts = (): TextFiles => import.meta.glob<Texts>('./words/*.json', { import: 'default' });
+export const catalogueOf = (): string => catalogue;
 
 export const algorithms = {
   paxos: algorithmOf(basic),

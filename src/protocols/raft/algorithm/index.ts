@@ -15,6 +15,7 @@ import { snapshots } from './snapshots';
 import { cardVariables, variables } from './variables';
 
 export const texts = (): TextFiles => import.meta.glob<Texts>('./words/*.json', { import: 'default' });
+export const catalogueOf = (): string => catalogue;
 
 const handlers = [
   onStart,

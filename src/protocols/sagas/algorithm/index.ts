@@ -15,7 +15,10 @@ import { sources } from '../model/rules';
 import type { Milestone, Pattern, Shop } from '../model/state';
 import { cardVariables } from './card-variables';
 
+const catalogue = 'sagas-algorithm';
+
 export const texts = (): TextFiles => import.meta.glob<Texts>('./words/*.json', { import: 'default' });
+export const catalogueOf = (): string => catalogue;
 
 type Part = Omit<Handler<Shop>, 'source'>;
 
@@ -171,7 +174,7 @@ const linesOfClaims = {
 
 const algorithmFor = (pattern: Pattern): Algorithm =>
   algorithmOf<Shop>({
-    catalogue: 'sagas-algorithm',
+    catalogue,
     variables,
     cardVariables,
     linesOfClaims,

@@ -10,7 +10,7 @@ import type { Service } from '../model/state';
 import { cardVariables } from './card-variables';
 import { recipeAt } from './recipe';
 
-export { texts } from '../../zookeeper/algorithm';
+export { catalogueOf, texts } from '../../zookeeper/algorithm';
 
 // The servers run the handlers of ZooKeeper, and a client runs its recipe. Sessions, watches and the client library have no lines.
 

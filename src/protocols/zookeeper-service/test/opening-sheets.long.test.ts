@@ -1,4 +1,4 @@
-import { afterEach, describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it, vi } from 'vitest';
 import { entries } from '../../../cli/entries';
 import { shippedLibrary } from '../../../cli/lesson-files';
 import { readStudyFile } from '../../../cli/study-files';
@@ -14,7 +14,7 @@ import { currentState } from '../../../state/page/current-run';
 import { followRunViews } from '../../../state/page/follow-run-views';
 import { createPlayer } from '../../../state/player/create-player';
 import { stillClock } from '../../../state/player/player-fixture';
-import { insideLoaders } from '../../../ui/views/inside/load-inside';
+import { partLoader } from '../../../ui/panels/part-loader';
 import { inside as ofEnsemble } from '../../zookeeper/panels/inside';
 import { inside as ofService } from '../panels/inside';
 
@@ -86,10 +86,8 @@ it('the entries list the sheets that they load', () =>
   ));
 
 it('a stop hides a sheet before the answer, and in a run that lacks it', ({ onTestFinished }) => {
-  if (!insideLoaders.has('zookeeper')) {
-    insideLoaders.set('zookeeper', async () => ofEnsemble);
-    onTestFinished(() => void insideLoaders.delete('zookeeper'));
-  }
+  const has = vi.spyOn(partLoader, 'has').mockReturnValue(true);
+  onTestFinished(() => has.mockRestore());
   expect(pictureFor(ensemble, 'inside', true)).toBe('logs');
   expect(pictureFor(ensemble, 'inside', false)).toBe('inside');
   expect(pictureFor(ensemble, 'inside catch-up', true)).toBe('logs');

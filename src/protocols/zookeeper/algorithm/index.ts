@@ -10,6 +10,7 @@ import { synchronization } from './synchronization';
 import { variables } from './variables';
 
 export const texts = (): TextFiles => import.meta.glob<Texts>('./words/*.json', { import: 'default' });
+export const catalogueOf = (): string => zab.catalogue;
 
 export const zab: Algorithm<ZooKeeper> = {
   catalogue: 'zookeeper-algorithm',

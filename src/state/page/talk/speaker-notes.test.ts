@@ -1,12 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import type { Explainer } from '../../../engine/contract/describe';
 import { createTranslator } from '../../../engine/i18n/translator';
-import type { ProtocolTypes } from '../../../engine/kernel/protocol';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { explainer } from '../../../protocols/zookeeper/explain/explainer';
 import type { PlayerStore } from '../../player/contract';
 import { playerOf } from '../../player/player-fixture';
-import { explaining, notedIn } from './speaker-notes';
+import { notedIn } from './speaker-notes';
 
 const text = '---\nservers: 3\nseed: 3\n---\nnote "First. It begins." zh-CN "第一。开始了。"\nrun settled\n';
 
@@ -48,12 +46,10 @@ describe('the notes for a speaker', () => {
   });
 
   it('says a question for the audience with its answer, and the rule behind the sentence', () => {
-    explaining.setState({ zookeeper: explainer as unknown as Explainer<ProtocolTypes> });
     const player = playerOf('---\nservers: 3\n---\nrun settled\nleader create /a\nrun settled\n');
     const runs = [];
     for (player.getState().toStart(); noted(player).runs[0]?.next; player.getState().nextScene())
-      runs.push(noted(player).runs[0]);
-    explaining.setState({}, true);
+      runs.push(notedIn([{ ...player.getState(), explainer }], createTranslator('en')).runs[0]);
     const because = expect.stringMatching(/S3 has received \d confirmation/);
     expect(runs).toContainEqual(
       expect.objectContaining({ question: { says: 'Why is 1.1 not committed yet?', because } }),

@@ -1,4 +1,3 @@
-import { createStore } from 'zustand/vanilla';
 import type { Explainer, Question } from '../../../engine/contract/describe';
 import { type Claim, isWhatIf, type WhatIf } from '../../../engine/contract/story';
 import type { Translate } from '../../../engine/i18n/translator';
@@ -62,19 +61,14 @@ export interface Answered {
   readonly now: NotedSentence;
 }
 
-/** The explanations of the protocols, as soon as they have loaded. */
-export const explaining = createStore<Readonly<Record<string, Explainer<ProtocolTypes>>>>()(() => ({}));
+/** A run, with the explanations of its protocol as soon as they have loaded. */
+type ShownRun = PlayerState & { readonly explainer?: Explainer<ProtocolTypes> | undefined };
 
 /**
  * For the notes of a speaker. `runs` are those that the audience sees: one, or two in a comparison. `isIdle` says whether there is
  * time to compute the answer to a what-if. `answer` is the one that the audience sees.
  */
-export function notedIn(
-  runs: readonly PlayerState[],
-  t: Translate,
-  isIdle = true,
-  answer: Answered | null = null,
-): Noted {
+export function notedIn(runs: readonly ShownRun[], t: Translate, isIdle = true, answer: Answered | null = null): Noted {
   const nameOf = (i: number): string => `${t('lock-step.run', { number: i + 1 })}: `;
   const texts = runs.map((state) => headingOf(state, t).summary);
   // In a comparison, the speaker must know which of the runs a text is about.
@@ -87,7 +81,7 @@ export function notedIn(
   };
 }
 
-function notedRun(state: PlayerState, name: string, t: Translate, isIdle: boolean, latest: Answered | null): NotedRun {
+function notedRun(state: ShownRun, name: string, t: Translate, isIdle: boolean, latest: Answered | null): NotedRun {
   const run = toldRun(state);
   const position = sceneAt(run, state.step);
   const scene = at(run.telling.scenes, position) ?? null;
@@ -116,9 +110,9 @@ function notedRun(state: PlayerState, name: string, t: Translate, isIdle: boolea
 type Next = NonNullable<Claim['next']>;
 const askedIn = (next: Next): Sentence => (isWhatIf(next) ? next.asks : next.asked);
 
-function explained(state: PlayerState, question: Question, t: Translate): string {
+function explained(state: ShownRun, question: Question, t: Translate): string {
   const world = { ...worldAtPlayhead(state), now: state.playhead };
-  const findings = explaining.getState()[state.entry.protocol.id]?.answer(currentTrace(state), world, question) ?? [];
+  const findings = state.explainer?.answer(currentTrace(state), world, question) ?? [];
   return findings.map(({ sentence }) => t(sentence)).join(' ');
 }
 
@@ -154,14 +148,13 @@ const mostTitles = 5;
 
 /** A rule that decided when this sentence became true. */
 function ruleBehind(
-  { entry, ...state }: PlayerState,
+  { entry, explainer, ...state }: ShownRun,
   { step }: Scene,
   t: Translate,
 ): NonNullable<NotedRun['rule']> | null {
-  const { protocol, portrait } = entry;
+  const { portrait } = entry;
   const trace = currentTrace(state);
   const decided = at(trace.steps, step);
-  const explainer = explaining.getState()[protocol.id];
   const actor = decided === undefined ? null : actorOf(decided);
   if (decided === undefined || actor === null || explainer === undefined || trace.setup.code) return null;
   for (const effect of decided.effects) {

@@ -1,14 +1,13 @@
-import { type JSX, use, useCallback, useState } from 'react';
+import { type JSX, useCallback, useState } from 'react';
 import type { JoinRefusal } from '../../../engine/contract/joining';
 import { readSheetView } from '../../../engine/contract/sheet-names';
 import { useWords } from '../../../engine/i18n/use-words';
 import { setViewOfRun } from '../../../state/page/chosen-view';
-import { usePageStore } from '../../../state/page/use-page';
 import { usePlayerStore } from '../../../state/player/use-player';
 import { Button } from '../../controls';
 import { returnsFocus } from '../../controls/return-focus';
 import { useLoaded } from '../../late/use-loaded';
-import { TerminalContext } from '../../panels/terminal';
+import { loadTerminal } from '../../panels/load-terminal';
 
 interface ClientOfferProps {
   readonly sheet: string;
@@ -18,12 +17,10 @@ interface ClientOfferProps {
 /** Replaces a sheet that needs a client. If none can join this cluster, it says why, and offers another cluster. */
 export function ClientOffer({ sheet, canAdd }: ClientOfferProps): JSX.Element {
   const t = useWords();
-  const page = usePageStore();
   const player = usePlayerStore();
   const [isAdding, setAdding] = useState(false);
   const [refusal, setRefusal] = useState<JoinRefusal | null>(null);
-  const loader = use(TerminalContext);
-  const load = useCallback(() => loader(page, player.getState().entry.protocol.id), [loader, page, player]);
+  const load = useCallback(() => loadTerminal(player), [player]);
   const terminal = useLoaded(refusal?.offersCluster ? load : null, refusal).data;
   // A run with clients would open Znodes.
   const keepSheet = (): void => setViewOfRun(readSheetView(`inside ${sheet}`));

@@ -9,6 +9,8 @@ import { sheetFor } from './sheet-for';
 import { startUpSheet } from './start-up-sheet';
 import { watchesSheet } from './watches/watches-sheet';
 
+export { sheetCatalogue as catalogueOf } from '../../../../ui/views/inside/load-inside';
+
 export const texts = (): TextFiles => ({
   ...ensembleTexts(),
   ...import.meta.glob<Texts>('./*/words/*.json', { import: 'default' }),

@@ -7,6 +7,8 @@ import { sheetFor } from './sheet-for';
 import { startUpSheet } from './start-up/start-up-sheet';
 import { VotesSheet } from './votes/votes-sheet';
 
+export { sheetCatalogue as catalogueOf } from '../../../../ui/views/inside/load-inside';
+
 export const texts = (): TextFiles => import.meta.glob<Texts>('./*/words/*.json', { import: 'default' });
 
 export const sheets: readonly Sheet<ZooKeeper>[] = [

@@ -1,12 +1,12 @@
-import { use, useEffect, useMemo } from 'react';
+import { useEffect, useMemo } from 'react';
 import { useStore } from 'zustand';
 import { useWords } from '../../../../engine/i18n/use-words';
 import { oncePer } from '../../../../engine/kernel/once-per';
 import { lastNews } from '../../../../engine/runs/last-news';
 import { currentTrace, runUpTo } from '../../../../engine/runs/selectors';
-import { usePageStore } from '../../../../state/page/use-page';
 import { usePlayer, usePlayerStore, useThrottledPlayer } from '../../../../state/player/use-player';
-import { TerminalContext, type TerminalScreen } from '../../../panels/terminal';
+import { loadTerminal } from '../../../panels/load-terminal';
+import type { TerminalScreen } from '../../../panels/terminal';
 import {
   type ConsolePorts,
   type ConsoleStore,
@@ -21,13 +21,11 @@ const consoleOf = oncePer(createConsole);
 /** The console of this player. While it shows, it works through its waiting lines. */
 export function useConsole(): ConsolePorts {
   const t = useWords();
-  const page = usePageStore();
   const player = usePlayerStore();
-  const loader = use(TerminalContext);
   const store = consoleOf(player);
   const ports = useMemo(
-    (): ConsolePorts => ({ store, player, t, load: () => loader(page, player.getState().entry.protocol.id) }),
-    [store, player, t, loader, page],
+    (): ConsolePorts => ({ store, player, t, load: () => loadTerminal(player) }),
+    [store, player, t],
   );
   const hasTranscript = usePlayer(hasClients);
   useEffect(() => {
