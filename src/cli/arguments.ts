@@ -4,6 +4,12 @@ import { mostTasks } from '../engine/questions/most-tasks';
 import { type Topic, topics } from '../engine/questions/topics';
 import { type StepRange, wholeRun } from '../engine/trace-formats/step-range';
 import type { RunFormat } from '../engine/trace-formats/write-run';
+import {
+  type GradebookFormat,
+  gradebookFormats,
+  largestMaximum,
+  readMaximum,
+} from '../features/practice/model/gradebook-options';
 import { type CheckRequest, checkOptions, readCheck } from './check-arguments';
 import { readServe, type ServeRequest, serveOptions } from './serve-arguments';
 
@@ -69,7 +75,8 @@ type Command =
       readonly type: 'grade';
       readonly assignment: string;
       readonly answers: readonly string[];
-      readonly format: 'text' | 'gradebook';
+      readonly format: 'text' | GradebookFormat;
+      readonly maximum: number | undefined;
       readonly language: LanguageTag;
     }
   | { readonly type: 'list' | 'coverage'; readonly language: LanguageTag }
@@ -100,6 +107,7 @@ const options = {
   'every-step': { type: 'boolean' },
   topic: { type: 'string' },
   count: { type: 'string' },
+  maximum: { type: 'string' },
   language: { type: 'string' },
   output: { type: 'string' },
   help: { type: 'boolean', short: 'h' },
@@ -161,6 +169,7 @@ const takers: Readonly<Record<string, readonly string[]>> = {
   format: ['run', 'replay', 'check', 'ask', 'lesson', 'find', 'logs', 'history', 'explain', 'rule', 'grade'],
   topic: ['ask'],
   count: ['ask'],
+  maximum: ['grade'],
   steps: ['run', 'replay'],
   'every-step': ['run', 'replay'],
   ...Object.fromEntries(Object.keys(checkOptions).map((name) => [name, ['check']])),
@@ -220,12 +229,17 @@ function readCommand(
 function readGrade(
   assignment: string | undefined,
   answers: readonly string[],
-  { format = 'text' }: Values,
+  values: Values,
   language: LanguageTag,
 ): Command | Misuse {
-  if (format !== 'text' && format !== 'gradebook') return misuse('badGradeFormat', String(format));
+  const format = (['text', ...gradebookFormats] as const).find((name) => name === (values.format ?? 'text'));
+  if (format === undefined) return misuse('badGradeFormat', String(values.format));
+  const maximum = values.maximum === undefined ? undefined : readMaximum(String(values.maximum));
+  if (maximum === null) return misuse('badMaximum', String(values.maximum), String(largestMaximum));
+  if (maximum !== undefined && format === 'text')
+    return misuse('optionOfRun', '--maximum', '--format gradebook|canvas');
   if (assignment === undefined || answers.length === 0) return misuse('noAnswers');
-  return { type: 'grade', assignment, answers, format, language };
+  return { type: 'grade', assignment, answers, format, maximum, language };
 }
 
 function readFind(words: string, { format = 'text' }: Values, language: LanguageTag): Command | Misuse {

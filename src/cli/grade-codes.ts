@@ -16,7 +16,7 @@ import { type GradeRequest, libraryFor, reportAnswer } from './grading';
 import { readBytes } from './read-source';
 import { refuse, refuseAt } from './refuse';
 
-interface CodesRequest extends Pick<GradeRequest, 'format' | 'language'> {
+interface CodesRequest extends Pick<GradeRequest, 'format' | 'maximum' | 'language'> {
   /** How error messages name the homework. */
   readonly name: string;
   /** Files with codes, or the codes themselves. */
@@ -26,7 +26,7 @@ interface CodesRequest extends Pick<GradeRequest, 'format' | 'language'> {
 /** Grades every good code, and names the others on standard error. Then the status is 1, or 2 if no code is good. */
 export async function gradeCodes(
   homework: Homework,
-  { name, sources, format, language }: CodesRequest,
+  { name, sources, format, maximum, language }: CodesRequest,
 ): Promise<Answer> {
   const isCode = (source: string): boolean => hasCodes(source) && !existsSync(source);
   const speech = speechIn(language);
@@ -56,7 +56,11 @@ export async function gradeCodes(
   );
   const grades = { ...withStudents(blank.value, namesOf(accepted, speech.words), marks), senders };
   const title = homework.title || speech.words({ id: 'study.homework.untitled', values: {} });
-  const report = reportAnswer({ title, grades, codes }, { format, language });
+  const report = reportAnswer({ title, grades, codes }, { format, maximum, language });
   const harmless = notes.filter(({ reason }) => reason === 'head' || reason === 'sameId');
-  return { ...report, status: errors.length > harmless.length ? 1 : report.status, errors };
+  return {
+    ...report,
+    status: errors.length > harmless.length ? 1 : report.status,
+    errors: [...errors, ...report.errors],
+  };
 }

@@ -26,7 +26,13 @@ import { largestScenario, readFile } from './read-source';
 import { refuse, refuseAt } from './refuse';
 
 /** Grades the answers of one student or of a class. The status is 1 unless all answers are right. */
-export async function grade({ assignment: name, answers: files, format, language }: GradeRequest): Promise<Answer> {
+export async function grade({
+  assignment: name,
+  answers: files,
+  format,
+  maximum,
+  language,
+}: GradeRequest): Promise<Answer> {
   const words = createTranslator(language);
   const refuseIn = (file: string, problem: Sentence): Answer =>
     'file' in problem.values
@@ -35,7 +41,7 @@ export async function grade({ assignment: name, answers: files, format, language
   const assignment = await readAssignment(name);
   if (!assignment.ok) return refuseIn(name.slice(0, 60), assignment.problem);
   if (assignment.value.format === 'ensemble-homework')
-    return gradeCodes(assignment.value, { name: name.slice(0, 60), sources: files, format, language });
+    return gradeCodes(assignment.value, { name: name.slice(0, 60), sources: files, format, maximum, language });
   const { title, tasks } = assignment.value;
   const sheets: Answers[] = [];
   for (const file of new Set(files)) {
@@ -48,7 +54,7 @@ export async function grade({ assignment: name, answers: files, format, language
   const library = await libraryFor({ tasks, sheets });
   const graded = gradesOf({ tasks, sheets }, library, languages.map(speechIn), name.slice(0, 60));
   return graded.ok
-    ? reportAnswer({ title, grades: graded.value }, { format, language })
+    ? reportAnswer({ title, grades: graded.value }, { format, maximum, language })
     : refuseAt(language, graded.problem);
 }
 

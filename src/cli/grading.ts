@@ -35,16 +35,16 @@ function setupsOfTask({ id, scenario, revision }: Task, questions: readonly Ques
   return cut.ok ? [cut.parts.fields] : [];
 }
 
-/** The status is 1 unless all answers are right. */
+/** The status is 1 unless all answers are right. A warning about the gradebook does not change it. */
 export function reportAnswer(
   graded: GradedClass,
-  { format, language }: Pick<GradeRequest, 'format' | 'language'>,
+  { format, maximum, language }: Pick<GradeRequest, 'format' | 'maximum' | 'language'>,
 ): Answer {
   const { grades } = graded;
-  const isPerfect = grades.rows.every(({ marks }) => marks.every((mark) => mark?.isRight));
-  const output =
-    format === 'gradebook'
-      ? [csvOf(gradebookOf(graded, speechIn(language)))]
-      : reportOf(grades, speechIn(language)).map((line) => `${printableLine(line)}\n`);
-  return { status: isPerfect ? 0 : 1, output, errors: [] };
+  const speech = speechIn(language);
+  const status = grades.rows.every(({ marks }) => marks.every((mark) => mark?.isRight)) ? 0 : 1;
+  if (format === 'text')
+    return { status, output: reportOf(grades, speech).map((line) => `${printableLine(line)}\n`), errors: [] };
+  const { table, warnings } = gradebookOf(graded, speech, { format, maximum });
+  return { status, output: [csvOf(table)], errors: warnings.map((warning) => speech.words(warning)) };
 }

@@ -12,6 +12,7 @@ import { readExport } from '../../src/features/practice/model/read-export';
 import { sortCodes } from '../../src/features/practice/model/sort-codes';
 import { besideOf, senderOf } from '../../src/features/practice/model/submission';
 import { shareOf } from '../share';
+import { moodleZipOf } from './moodle-zip';
 import { sheetOf, workbookOf } from './workbook';
 
 const homework = { title: 'Week 3', tasks: [{ id: 'who-leads/1', edition: 'a', revision: 3 }] };
@@ -40,7 +41,11 @@ function gradebook(rows) {
   const codes = sortCodes(homework, rows);
   const marks = codes.accepted.map(({ answers }) => ({ isRight: answers[0][0] === 0 }));
   const grades = { students: codes.accepted.map(({ student }) => student), rows: [{ marks }] };
-  return gradebookOf({ title: 'W', grades, codes }, { words: createTranslator('en') }).join('|');
+  return gradebookOf(
+    { title: 'W', grades, codes },
+    { words: createTranslator('en') },
+    { format: 'gradebook' },
+  ).table.join('|');
 }
 
 describe('the student of a row', () => {
@@ -277,7 +282,11 @@ describe('the reader of tables', () => {
   });
 
   it('reads or refuses a damaged file, and invents no answer', async () => {
-    const files = [Buffer.from(`姓名,作业码\nAnn,${code}`), workbookOf([sheetOf([['Ann', code]])])];
+    const files = [
+      Buffer.from(`姓名,作业码\nAnn,${code}`),
+      workbookOf([sheetOf([['Ann', code]])]),
+      moodleZipOf([['Ann', code]]),
+    ];
     const property = fc.asyncProperty(fc.constantFrom(...files), fc.nat(), fc.nat(255), async (file, at, byte) => {
       const read = await readExport(file.with(at % file.length, byte), '');
       if (!read.ok) expect(read.problem.id).toMatch(/^study\.code\./);

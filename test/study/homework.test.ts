@@ -23,6 +23,7 @@ import { studyTab } from '../../src/features/practice/ui/study-fixture';
 import { changeRound } from '../../src/features/practice/ui/study-store';
 import { answerTo } from '../command-line';
 import { afterEdit, library, must } from './fixture';
+import { moodleZipOf } from './moodle-zip';
 import { sheetOf, workbookOf } from './workbook';
 
 const ofEachKind = ['who-leads', 'kinds-of-znodes', 'two-phases-in-order', 'be-the-voter', 'stop-all-writes'];
@@ -191,6 +192,26 @@ describe('ensemble grade', () => {
     const { status, output, errors } = await answerTo(['grade', path, file('a.xlsx', workbookOf([sheet]))]);
     expect([status, errors]).toEqual([0, []]);
     expect(output).toContain('Ann (7701): 5 of 5\nAnn (7702): 5 of 5');
+  });
+
+  it.each([
+    ['gradebook', 'Student,Typed ID,Week 3\r\nAnn Lee,Ann,7.5\r\n'],
+    ['canvas', 'Student,ID,Section,Week 3\r\nAnn Lee,,,7.5\r\n'],
+  ])('scales the format %s of a zip, and a warning does not change the status', async (format, output) => {
+    const zip = file('a.zip', moodleZipOf([['Ann Lee', ann]]));
+    expect(await answerTo(['grade', path, zip, '--format', format, '--maximum', '7.5'])).toMatchObject({
+      status: 0,
+      output,
+      errors: [expect.stringContaining('no ID for Ann Lee (row 2)')],
+    });
+  });
+
+  it.each([
+    ['--maximum 100', 'belongs to --format gradebook|canvas'],
+    ['--maximum ten --format canvas', 'the maximum ten is not a number'],
+  ])('refuses %s', async (options, reason) => {
+    const { status, errors } = await answerTo(['grade', path, ann, ...options.split(' ')]);
+    expect([status, errors[0]]).toEqual([2, expect.stringContaining(reason)]);
   });
 
   it('writes a table for the gradebook, in which no name is a formula', async () => {

@@ -15,6 +15,9 @@ const code = String(bytesOf('goal-code.txt'));
 const template = '<!doctype html><title></title><script id="ensemble-content"></script><script>aEnsHw1b</script>';
 const page = writeHtmlFile(template, '', { link: '#course', pdf: null }).bytes;
 const [pdf, picture, readme] = [file('a.pdf'), file('a.png', '', 'image/png'), file('README.md', '# Read me')];
+const submissions = zipSync({
+  Ann_1_assignsubmission_file: { 'code.md': strToU8(code), 'notes.pdf': strToU8('%PDF') },
+});
 
 const places = [
   ...screenNames.map((screen) => [screen]),
@@ -44,6 +47,8 @@ const samples = {
   answers: [
     ...['answers-a.json', 'codes.csv', 'codes.xlsx', 'goal-code.txt'].map(released),
     file('onlinetext.html', `<!DOCTYPE html><p>${code}</p>`),
+    file('moodle.zip', submissions),
+    file('incomplete.zip', submissions.slice(0, 100)),
   ],
   html: [file('week.html', page), file('renamed.txt', page), file('other.html', '<p>Hello')],
   logs: ['etcd.log', 'zk-trunc/zk-a.log.gz'].map(released),

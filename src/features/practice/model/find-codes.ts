@@ -135,12 +135,15 @@ function layoutOf(
     isStudent: (row) =>
       !noStudent.test(row.cells[0]?.trim() ?? '') &&
       ((hasColumns && row.cells.length > 1) || (isList && (hasColumns || identify(cellsOf(row)) !== undefined))),
-    partIn({ cells }) {
-      const answers = hasColumns && codeColumns.length > 0 ? codeColumns.map((i) => cells[i] ?? '') : cells;
-      const part = answers.map((cell) => partOfCode.exec(plainText(cell))?.[0] ?? '').find((each) => /\d/.test(each));
-      return part?.replaceAll('-', '').toUpperCase() ?? '';
-    },
+    partIn: ({ cells }) =>
+      partOfCodeIn(hasColumns && codeColumns.length > 0 ? codeColumns.map((i) => cells[i] ?? '') : cells),
   };
+}
+
+/** The first code without its start in these answers, or an empty text. */
+export function partOfCodeIn(answers: readonly string[]): string {
+  const part = answers.map((cell) => partOfCode.exec(plainText(cell))?.[0] ?? '').find((each) => /\d/.test(each));
+  return part?.replaceAll('-', '').toUpperCase() ?? '';
 }
 
 /** What a cell says before its code. */

@@ -1,5 +1,16 @@
-import { kindOfTitle } from './column-titles';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import type { Speech } from './exercise';
+import {
+  canvasColumns,
+  cellsOf,
+  columnTitle,
+  exportedColumns,
+  nameOf,
+  type Student,
+  typedIdColumns,
+} from './gradebook-columns';
+import type { GradebookOptions } from './gradebook-options';
+import { warningsAbout } from './gradebook-warnings';
 import { type Grades, scoreOf } from './grades';
 import { compareIdentities } from './identity';
 import { createRoster, type Entry, isSameStudent } from './roster';
@@ -12,62 +23,51 @@ export interface GradedClass {
   readonly codes?: SortedCodes | undefined;
 }
 
-/** The titles, and then a row for each student: who it is, and the points. These are empty unless a code counts. */
+interface Gradebook {
+  /** The titles, and then a row for each student: who it is, and the points. These are empty unless a code counts. */
+  readonly table: readonly (readonly (string | number)[])[];
+  readonly warnings: readonly Sentence[];
+}
+
 export function gradebookOf(
   { title, grades, codes }: GradedClass,
-  { words }: Speech,
-): readonly (readonly (string | number)[])[] {
-  const students = codes ? studentsIn(codes).map(cellsOf) : grades.students.map((name) => untitled({ name }));
-  const cells = students.flat();
-  const titled = new Map(cells.filter((cell) => cell.title !== null).map((cell) => [cell.key, cell]));
-  const byKind = new Map(
-    [...titled.values()].reverse().map((cell) => [String(kindOfTitle(cell.title ?? '')), cell.key]),
-  );
-  // A value without a title joins the first column of its kind.
-  const keyOf = ({ key }: Cell): string => byKind.get(key) ?? key;
-  const keys = [...new Set([...titled.keys(), ...cells.map(keyOf)])];
-  const ownTitle = (kind: string): string => words({ id: 'study.grade.column', values: { kind } });
-  return [
-    [...keys.map((key) => titled.get(key)?.title ?? ownTitle(key)), title || ownTitle('points')],
-    ...students.map((own, i) => [
-      ...keys.map((key) => own.find((cell) => keyOf(cell) === key && cell.value !== '')?.value ?? ''),
-      i < grades.students.length ? scoreOf(grades.rows, i) : '',
-    ]),
-  ];
+  speech: Speech,
+  { format, maximum }: GradebookOptions,
+): Gradebook {
+  const students = codes ? studentsIn(codes) : grades.students.map(studentNamed);
+  const columns =
+    format === 'canvas'
+      ? canvasColumns(students)
+      : [...exportedColumns(students, speech), ...typedIdColumns(students, speech)];
+  const rows = students.map((_, i) => [
+    ...columns.map(({ values }) => values[i] ?? ''),
+    i < grades.students.length ? pointsOf(grades, i, maximum) : '',
+  ]);
+  return {
+    table: [[...columns.map((column) => column.title), title || columnTitle('points', speech)], ...rows],
+    warnings: warningsAbout(columns, students.map(nameOf), format, speech),
+  };
 }
 
-interface Cell {
-  /** The same in all cells of a column. Without a title, it is the kind of the value. */
-  readonly key: string;
-  readonly title: string | null;
-  readonly value: string;
+/** It counts in whole hundredths, so that a half always rounds up. */
+function pointsOf({ rows }: Grades, student: number, maximum: number | undefined): number {
+  const score = scoreOf(rows, student);
+  return maximum === undefined ? score : Math.round((score * Math.round(100 * maximum)) / rows.length) / 100;
 }
 
-const untitled = (values: Readonly<Record<string, string>>): readonly Cell[] =>
-  Object.entries(values).flatMap(([key, value]) => (value === '' ? [] : { key, title: null, value }));
-
-/** The best that the rows of a student have: the columns of an export, or else a name and IDs, or else the name in the code. */
-function cellsOf(rows: readonly Entry[]): readonly Cell[] {
-  const exported = rows.flatMap(({ submission: { columns = [] } }) =>
-    columns.map(([title, value], i) => {
-      const repeats = columns.slice(0, i).filter(([other]) => other === title).length;
-      return { key: `${repeats} ${title}`, title, value };
-    }),
-  );
-  if (exported.length > 0) return exported;
-  const known = rows.flatMap(({ submission: { who } }) => (who ? untitled({ name: who.name, ...who.ids }) : []));
-  if (known.length > 0) return known;
-  return rows.flatMap(({ student, submission: { beside } }) => untitled({ name: student, beside }));
-}
+/** An exercise knows only the name. */
+const studentNamed = (student: string): Student => [
+  { student, submission: { file: '', line: 1, code: '', beside: '' } },
+];
 
 /** The rows of each student. Those with an accepted code come first, in its order. */
-function studentsIn({ accepted, rejected, notes }: SortedCodes): readonly (readonly Entry[])[] {
+function studentsIn({ accepted, rejected, notes }: SortedCodes): readonly Student[] {
   const uncounted = [...rejected, ...notes.filter(({ reason }) => reason === 'mended')].map(
     ({ submission, student, reason }) => ({ submission, student: reason === 'otherName' ? '' : student }),
   );
   const roster = createRoster<Entry>(uncounted);
   const left = new Set<Entry>(uncounted);
-  const take = (first: Entry): readonly Entry[] => {
+  const take = (first: Entry): Student => {
     const alike = roster.near(first).filter((row) => row !== first && isSameStudent(first, row));
     // A bare name can fit two students of an export. Its points then go to neither.
     const isSure = (row: Entry): boolean =>

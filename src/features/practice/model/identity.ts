@@ -5,6 +5,8 @@ export const identitySchema = v.object({
   name: v.string(),
   /** By the kind of their column, such as `email`. */
   ids: v.record(v.string(), v.string()),
+  /** Only in Moodle's zip: the number that the student has in this assignment. It is no ID, because the student does not know it. */
+  participant: v.optional(v.string()),
 });
 export type Identity = v.InferOutput<typeof identitySchema>;
 
@@ -60,6 +62,8 @@ const isRotated = (words: readonly string[], others: readonly string[]): boolean
 /** Only an ID proves that two rows have one student. Any column that differs makes them two, so that a mistyped ID costs no grade. */
 export function compareIdentities(a?: Identity, b?: Identity): 'same' | 'namesakes' | 'different' | 'unknown' {
   if (a === undefined || b === undefined) return 'unknown';
+  if (a.participant !== undefined && b.participant !== undefined)
+    return a.participant === b.participant && nameKey(a.name) === nameKey(b.name) ? 'same' : 'different';
   if (Object.entries(a.ids).some(([kind, id]) => idKey(id) !== idKey(b.ids[kind] ?? id))) return 'different';
   const names = a.name === '' || b.name === '' ? null : nameFit(a.name, b.name);
   if (names !== fits.not && idKeysOf(a).some((id) => idKeysOf(b).includes(id))) return 'same';

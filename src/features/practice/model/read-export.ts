@@ -1,5 +1,6 @@
 import { decodeExport } from './decode-export';
 import { findCodes, mayHaveCodes, submissionsIn } from './find-codes';
+import { isMoodleZip } from './moodle-paths';
 import type { ReadData } from './read-json';
 import { createRoster, entryOf, isSameStudent } from './roster';
 import type { Submission } from './submission';
@@ -13,13 +14,18 @@ const compound = [0xd0, 0xcf, 0x11, 0xe0];
 
 const refuse = (id: string): ReadData<never> => ({ ok: false, problem: { id, values: {} } });
 
-/** The rows of a text, a CSV file or a workbook. A file without any code has none. Its name does not decide what it is. */
+/** The rows of a text, a CSV file, a workbook or Moodle's zip. A file without any code has none. Its name does not decide what it is. */
 export async function readExport(bytes: Uint8Array, file: string): Promise<ReadData<readonly Submission[]>> {
   const beginsWith = (start: readonly number[]): boolean => start.every((byte, i) => bytes[i] === byte);
   if (beginsWith(compound)) return refuse('study.code.oldWorkbook');
-  if (beginsWith(zip)) return readSheets(bytes, file);
+  if (beginsWith(zip)) return isMoodleZip(bytes) ? readSubmissions(bytes, file) : readSheets(bytes, file);
   const text = decodeExport(bytes);
   return text === null ? refuse('study.code.noTable') : { ok: true, value: findCodes(text, file) };
+}
+
+async function readSubmissions(bytes: Uint8Array, file: string): Promise<ReadData<readonly Submission[]>> {
+  const reader = await import('./read-moodle-zip').catch(() => null);
+  return reader?.readMoodleZip(bytes, file) ?? refuse('study.noArchive');
 }
 
 async function readSheets(bytes: Uint8Array, file: string): Promise<ReadData<readonly Submission[]>> {

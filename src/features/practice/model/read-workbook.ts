@@ -3,13 +3,12 @@ import readXlsxFile from 'read-excel-file/universal';
 import type { Sentence } from '../../../engine/kernel/sentence';
 import type { Table } from '../../../engine/text/table-rows';
 import type { ReadData } from './read-json';
+import { unpackedLimits as limits } from './unpacked-limits';
 
 export interface Sheet extends Table {
   readonly name: string;
 }
 
-/** A small file can unpack to gigabytes, have a value in its billionth cell, or show one long text in every cell. */
-const limits = { bytes: 50_000_000, cells: 5_000_000, characters: 10_000_000 };
 /** An empty row takes as much memory as this many cells. */
 const leastWidth = 10;
 

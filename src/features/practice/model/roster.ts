@@ -37,7 +37,8 @@ export function createRoster<T extends Entry>(entries: readonly T[] = []): Roste
 
 function keysOf({ submission: { who, beside, code }, student }: Entry): readonly string[] {
   const ids = [...idKeysOf(who), ...idKeysIn(student)].map((id) => id.replace(/@.*/, ''));
-  return [...new Set([...ids, nameKey(who?.name ?? ''), nameKey(student), beside || code])].filter((key) => key !== '');
+  const keys = [...ids, who?.participant ?? '', nameKey(who?.name ?? ''), nameKey(student), beside || code];
+  return [...new Set(keys)].filter((key) => key !== '');
 }
 
 export const hasSameTypedName = (a: Entry, b: Entry): boolean =>

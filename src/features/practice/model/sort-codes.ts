@@ -3,7 +3,7 @@ import { homeworkId, studentKey, type Titled } from './homework';
 import { codeMarker, type HandedIn, readCode } from './homework-code';
 import { compareIdentities, fitOf, fits, idKeysOf, nameFit } from './identity';
 import { createRoster, type Entry, entryOf, hasSameTypedName, isSameStudent, ownFit, type Roster } from './roster';
-import { type Submission, senderOf } from './submission';
+import { folderOf, type Submission, senderOf } from './submission';
 
 export interface Accepted extends HandedIn {
   readonly submission: Submission;
@@ -118,14 +118,24 @@ function noteOn(row: Accepted | Remark, counted: Roster<Accepted>): Remark | nul
 
 type Words = (sentence: Sentence) => string;
 
-const placeOf = ({ file, line }: Submission, beside: string, words: Words): string =>
-  words({ id: 'study.code.place', values: { file, line, beside, hasFile: file !== '', hasBeside: beside !== '' } });
+function placeOf(submission: Submission, beside: string, words: Words): string {
+  const { file, line } = submission;
+  const folder = folderOf(submission);
+  if (folder !== null) return words({ id: 'study.code.placeInZip', values: { file, folder } });
+  return words({
+    id: 'study.code.place',
+    values: { file, line, beside, hasFile: file !== '', hasBeside: beside !== '' },
+  });
+}
 
 /** Says what the rows contain, and never who is to blame. */
 export function remarkText({ submission, reason, student, other }: Remark, words: Words): string {
   const [place = '', compared = ''] = [submission, other].map((row) => (row ? placeOf(row, senderOf(row), words) : ''));
   const isSure = compareIdentities(submission.who, other?.who) === 'same';
-  return words({ id: `study.code.${reason}`, values: { place, student, compared, isSure } });
+  // The texts for a table would speak of rows, or compare a submission with itself.
+  const hasZipText = reason === 'none' || (place === compared && (reason === 'second' || reason === 'mended'));
+  const id = hasZipText && folderOf(submission) !== null ? `${reason}InZip` : reason;
+  return words({ id: `study.code.${id}`, values: { place, student, compared, isSure } });
 }
 
 /** The name in each code. Students who have typed the same one also get what tells their rows apart. */

@@ -28,6 +28,10 @@ export function handedInBy({ code }: Pick<Submission, 'code'>): HandedIn | null 
   return read?.ok ? read.value : null;
 }
 
+/** How the student's paths begin in Moodle's zip. Null for any other row. */
+export const folderOf = ({ who }: Submission): string | null =>
+  who?.participant === undefined ? null : [who.name, who.participant].filter((part) => part !== '').join('_');
+
 /** The student of the row, or else its other text. */
 export const senderOf = ({ who, beside }: Submission): string => partsOf(who).join(', ') || beside;
 

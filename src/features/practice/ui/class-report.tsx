@@ -1,18 +1,17 @@
 import { type JSX, type ReactNode, useMemo } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
-import { csvOf } from '../../../engine/trace-formats/csv-of';
 import { Button, Notice } from '../../../ui/controls';
-import { saveFile } from '../../../ui/files/save-file';
 import { ScreenTitle } from '../../../ui/screen/screen-title';
 import type { Graded } from '../model/desk';
 import type { Exercise } from '../model/exercise';
-import { gradebookOf } from '../model/gradebook';
 import { type Grades, mistakesIn, tableOf, tasksIn } from '../model/grades';
 import type { SortedCodes } from '../model/sort-codes';
 import { gradesIn } from './files';
 import { useLibraryFor } from './library-for';
 import { OpenFiles } from './open-files';
 import { fileName } from './save-data';
+import { SaveGradebook } from './save-gradebook';
+import { saveTable } from './save-table';
 import { SharedStorageNote } from './storage-notes';
 import { deleteClass, show } from './study-store';
 import { useSay, useSpeech, useStudy } from './use-study';
@@ -61,32 +60,22 @@ export function Report({ name, title, grades, besides = [], codes, isBusy, tool,
     .toSorted(([a], [b]) => String(a).localeCompare(String(b)));
   const tasks = rows.map((row, position) => ({ row, position }));
   const titles = head.map((each, i) => (rows[i - 1] ? `${each}. ${say(rows[i - 1]?.exercise.title ?? [])}` : each));
-  // With this mark, Excel reads the names as UTF-8.
-  const save = (kind: string, cells: readonly Cells[]): void =>
-    saveFile(`${fileName(kind, title)}.csv`, new Blob(['\ufeff', csvOf(cells)], { type: 'text/csv' }));
+  const save = (): void => saveTable(fileName('grades', title), [titles, ...table]);
   return (
     <div className="study-paper study-report" data-testid="study-grades">
       <ScreenTitle>{title || t('study.assignment.untitled')}</ScreenTitle>
       <SharedStorageNote />
       <div className="study-tools">
         {tool}
-        <Button data-testid="study-save-grades" disabled={isBusy} onClick={() => save('grades', [titles, ...table])}>
+        <Button data-testid="study-save-grades" disabled={isBusy} onClick={save}>
           {t('study.grade.save')}
         </Button>
-        {grades && (
-          <Button
-            data-testid="study-save-gradebook"
-            disabled={isBusy}
-            onClick={() => save('gradebook', gradebookOf({ title, grades, codes }, speech))}
-          >
-            {t('study.grade.gradebook')}
-          </Button>
-        )}
         <Button onClick={() => show(study.store, { type: 'teacher' })}>{t('study.grade.back')}</Button>
         <Button onClick={() => deleteClass(study.store, name)}>{t('study.grade.close')}</Button>
       </div>
       {grades === null && <Notice tone="error">{t('study.grade.unknown', { hasFile: true })}</Notice>}
       {children}
+      {grades && <SaveGradebook graded={{ title, grades, codes }} isBusy={isBusy === true} />}
       <Marks head={head} table={table} count={rows.length} />
       <ol className="study-tasks">
         {tasks.map(({ row, position }) => (

@@ -5,7 +5,7 @@ import { findCodes } from '../model/find-codes';
 import { homeworkId, type Titled } from '../model/homework';
 import { readCode } from '../model/homework-code';
 import { joinSubmissions } from '../model/join-submissions';
-import type { Submission } from '../model/submission';
+import { folderOf, type Submission } from '../model/submission';
 import { homeworkIn } from './homework-actions';
 import { type StudyStore, show, shownClass } from './study-store';
 
@@ -57,7 +57,8 @@ export function openCodes(store: StudyStore, files: readonly CodeFile[], { given
   if (homework === undefined || (given === null && found.length === 0)) {
     const id = found.some(({ code }) => readCode(code).ok) ? 'study.code.unknown' : 'study.code.allDamaged';
     const first = found.find(({ code }) => code !== '');
-    refuse(store, first ? { id, values: { line: first.line } } : noCode);
+    const folder = (first && folderOf(first)) ?? '';
+    refuse(store, first ? { id, values: { line: first.line, folder, isZip: folder !== '' } } : noCode);
     return false;
   }
   const key = homeworkKey(homework);

@@ -1,0 +1,86 @@
+import { kindOfTitle } from './column-titles';
+import type { Speech } from './exercise';
+import type { Entry } from './roster';
+import { typedIdIn } from './typed-id';
+
+/** All rows of one student. The first is the one that counts, if any does. */
+export type Student = readonly Entry[];
+
+export interface Column {
+  readonly title: string;
+  /** A course system can find a student by an ID, which can also be an email address or a username. */
+  readonly kind: 'id' | 'typedId' | 'other';
+  /** One for each student. */
+  readonly values: readonly string[];
+}
+
+export const columnTitle = (kind: string, { words }: Speech): string =>
+  words({ id: 'study.grade.column', values: { kind } });
+
+const firstOf = (student: Student, read: (row: Entry) => string | undefined): string =>
+  student.map(read).find(Boolean) ?? '';
+
+export const nameOf = (student: Student): string =>
+  firstOf(student, ({ submission }) => submission.who?.name) ||
+  firstOf(student, (row) => row.student || row.submission.beside);
+
+/** `gradebook_importer.rb` demands these titles in every language. `ID` is Canvas's own, so a student number must not go there. */
+export function canvasColumns(students: readonly Student[]): readonly Column[] {
+  const idIn = ({ submission }: Entry): string | undefined => submission.who?.ids.id;
+  const sectionIn = ({ submission }: Entry): string | undefined =>
+    submission.columns?.find(([title]) => /^section$/i.test(title.trim()))?.[1];
+  return [
+    { title: 'Student', kind: 'other', values: students.map(nameOf) },
+    { title: 'ID', kind: 'id', values: students.map((student) => firstOf(student, idIn)) },
+    { title: 'Section', kind: 'other', values: students.map((student) => firstOf(student, sectionIn)) },
+  ];
+}
+
+/** The columns of the exports that say who a student is. */
+export function exportedColumns(students: readonly Student[], speech: Speech): readonly Column[] {
+  const rows = students.map(cellsOf);
+  const cells = rows.flat();
+  const titled = new Map(cells.filter((cell) => cell.title !== null).map((cell) => [cell.key, cell]));
+  const byKind = new Map(
+    [...titled.values()].reverse().map((cell) => [String(kindOfTitle(cell.title ?? '')), cell.key]),
+  );
+  // A value without a title joins the first column of its kind.
+  const keyOf = ({ key }: Cell): string => byKind.get(key) ?? key;
+  const ids = students.map((student) => student.flatMap(({ submission }) => Object.values(submission.who?.ids ?? {})));
+  return [...new Set([...titled.keys(), ...cells.map(keyOf)])].map((key) => {
+    const values = rows.map((own) => own.find((cell) => keyOf(cell) === key && cell.value !== '')?.value ?? '');
+    const kind = values.some((value, i) => ids[i]?.includes(value.trim())) ? 'id' : 'other';
+    return { title: titled.get(key)?.title ?? columnTitle(key, speech), kind, values };
+  });
+}
+
+/** Only a class from Moodle's zip gets this column, because the zip has nothing by which Moodle can import a grade. */
+export function typedIdColumns(students: readonly Student[], speech: Speech): readonly Column[] {
+  if (students.flat().every(({ submission }) => submission.who?.participant === undefined)) return [];
+  const values = students.map((student) => typedIdIn(firstOf(student, (row) => row.student)));
+  return [{ title: columnTitle('typed', speech), kind: 'typedId', values }];
+}
+
+interface Cell {
+  /** The same in all cells of a column. Without a title, it is the kind of the value. */
+  readonly key: string;
+  readonly title: string | null;
+  readonly value: string;
+}
+
+const untitled = (values: Readonly<Record<string, string>>): readonly Cell[] =>
+  Object.entries(values).flatMap(([key, value]) => (value === '' ? [] : { key, title: null, value }));
+
+/** The best that the rows of a student have: the columns of an export, or else a name and IDs, or else the name in the code. */
+export function cellsOf(rows: Student): readonly Cell[] {
+  const exported = rows.flatMap(({ submission: { columns = [] } }) =>
+    columns.map(([title, value], i) => {
+      const repeats = columns.slice(0, i).filter(([other]) => other === title).length;
+      return { key: `${repeats} ${title}`, title, value };
+    }),
+  );
+  if (exported.length > 0) return exported;
+  const known = rows.flatMap(({ submission: { who } }) => (who ? untitled({ name: who.name, ...who.ids }) : []));
+  if (known.length > 0) return known;
+  return rows.flatMap(({ student, submission: { beside } }) => untitled({ name: student, beside }));
+}

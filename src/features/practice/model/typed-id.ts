@@ -1,0 +1,12 @@
+import { halfWidth } from '../../../engine/text/typed-signs';
+
+/** Whether it can be a student ID, an email address or a username. Moodle's usernames are in lower case. */
+export const looksLikeId = (text: string): boolean => /^(?=.*[\d@])[!-~]+$|^[a-z._-]+$/.test(text);
+
+/** The ID in what a student has typed, as in "Ann Lee 2026001". Unless there is exactly one, it is the whole text. */
+export function typedIdIn(typed: string): string {
+  const words = halfWidth(typed).match(/[a-z\d](?:[\w.+/@'-]*[a-z\d])?/gi) ?? [];
+  const [id, other] = words.filter((word) => /\d{3}|@/.test(word));
+  const hasOtherNumber = words.some((word) => word !== id && /\d/.test(word));
+  return id === undefined || other !== undefined || hasOtherNumber ? typed.trim() : id;
+}

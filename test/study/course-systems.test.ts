@@ -1,0 +1,197 @@
+import { strToU8, unzipSync, zipSync } from 'fflate';
+import { describe, expect, it } from 'vitest';
+import { createTranslator } from '../../src/engine/i18n/translator';
+import { writeHtmlFile } from '../../src/engine/sharing/one-file/html-file';
+import { gradebookOf } from '../../src/features/practice/model/gradebook';
+import { readMaximum } from '../../src/features/practice/model/gradebook-options';
+import { homeworkId } from '../../src/features/practice/model/homework';
+import { writeCode } from '../../src/features/practice/model/homework-code';
+import { joinSubmissions } from '../../src/features/practice/model/join-submissions';
+import { readExport } from '../../src/features/practice/model/read-export';
+import { remarkText, sortCodes } from '../../src/features/practice/model/sort-codes';
+import { typedIdIn } from '../../src/features/practice/model/typed-id';
+import { moodleZipOf, zipOf } from './moodle-zip';
+import { sheetOf, workbookOf } from './workbook';
+
+const words = createTranslator('en');
+const homework = { title: 'W', tasks: [1, 2, 3].map((n) => ({ id: `who-leads/${n}`, edition: 'a', revision: 3 })) };
+const code = (student, points = 3) =>
+  writeCode({ homework: homeworkId(homework), student, answers: [0, 1, 2].map((i) => [Number(i < points)]) });
+const ann = code('7701');
+
+/** Moodle's zip, from texts such as `Ann=CODE`. */
+const zip = (...students) => moodleZipOf(students.map((each) => each.split(/=(.*)/s)));
+const lines = (...all) => strToU8(all.join('\n'));
+
+async function grade(files, options = {}) {
+  const read = await Promise.all(files.map(async (bytes, i) => (await readExport(bytes, `f${i}`)).value));
+  const codes = sortCodes(homework, joinSubmissions(homework, [], read).submissions);
+  const marked = [0, 1, 2].map((i) => ({
+    marks: codes.accepted.map(({ answers }) => ({ isRight: answers[i][0] === 1 })),
+  }));
+  const grades = { students: codes.accepted.map(({ student }) => student), rows: marked };
+  const { table, warnings } = gradebookOf(
+    { title: 'W', grades, codes },
+    { words },
+    { format: 'gradebook', ...options },
+  );
+  const [titles, ...rows] = table.map((row) => row.join('|'));
+  const remarks = [...codes.rejected, ...codes.notes].map((each) => remarkText(each, words));
+  return { titles, rows, remarks, warnings: warnings.map((each) => words(each)) };
+}
+
+const saying = (...patterns) => patterns.map((pattern) => expect.stringMatching(pattern));
+
+describe('Moodle’s zip', () => {
+  it('gives the typed IDs, and names a student without a code', async () =>
+    expect(await grade([zip('Cy=Sorry', `Ann Lee=${code('Ann 007701')}`, `李雷=${code('7702', 1)}`)])).toEqual({
+      titles: 'Student|Typed ID|W',
+      rows: ['Ann Lee|007701|3', '李雷|7702|1', 'Cy||'],
+      remarks: saying(/^f0, Cy_9001: this submission has no code/),
+      warnings: saying(/“Typed ID” has no ID for Cy \(row 4\)\./),
+    }));
+
+  it.each([
+    ['Ann Lee_12_assignsubmission_onlinetext_/onlinetext.html', 'Ann Lee'],
+    ['Ann Lee_12_assignsubmission_onlinetext_onlinetext.html', 'Ann Lee'],
+    ['Ann Lee_12__assignsubmission_onlinetext_Online text', 'Ann Lee'],
+    ['王 伟_12_assignsubmission_onlinetext/在线文本.html', '王 伟'],
+    ['Ann_Lee_2_12_assignsubmission_file/week_3/code_1.txt', 'Ann_Lee_2'],
+    ['Ann_12_assignsubmission_file_Bob_13_assignsubmission_file_a.txt', 'Ann'],
+    ['Team 2-Ann Lee_12_assignsubmission_onlinetext_/onlinetext.html', 'Team 2-Ann Lee'],
+    ['Default group_assignsubmission_onlinetext/onlinetext.html', 'Default group'],
+    ['DS-Week_3-77\\. Lee_12_assignsubmission_onlinetext\\onlinetext.html', '. Lee'],
+  ])('has %s from %s', async (path, name) =>
+    expect((await grade([zipOf({ [path]: ann })])).rows).toEqual([`${name}|7701|3`]),
+  );
+
+  it.each([
+    ['macOS', Buffer.from('Jose\u0301 王').toString('hex'), 'José 王'],
+    ['Chinese Windows', 'cdf5d55c', '王誠'],
+    ['Western Windows', '4a6f738220477294e165', 'José Größe'],
+    ['Russian Windows', '88a2a0ada0', '\ufffd'],
+  ])('can be packed again by %s', async (_, hex, name) => {
+    const blank = '#'.repeat(hex.length / 2);
+    const path = `${blank}_12_assignsubmission_onlinetext_onlinetext.html`;
+    const packed = zipOf({ 'W/': '', 'W/.DS_Store': '\0', [`W/${path}`]: ann, [`__MACOSX/W/._${path}`]: '\0' });
+    const renamed = Buffer.from(packed)
+      .toString('latin1')
+      .replaceAll(blank, Buffer.from(hex, 'hex').toString('latin1'));
+    expect((await grade([Buffer.from(renamed, 'latin1')])).rows).toEqual([`${name}|7701|3`]);
+  });
+
+  it.each([
+    ann.replaceAll('-', '&#8209;<wbr>'),
+    ann.replaceAll('-', '&ndash;</span></p>\r\n<p dir="ltr"><span style="color: rgb(0, 0, 0);">&nbsp;'),
+    `Hello, my code: <b>EN</b>&shy;${ann.slice(2)}<br>Thanks; Ann`,
+    `<a href="https://example.org/${ann}">${ann}</a>`,
+  ])('has one code in %s', async (text) =>
+    expect(await grade([zip(`Ann=${text}`)])).toMatchObject({ rows: ['Ann|7701|3'], remarks: [] }),
+  );
+
+  it('joins the text and the files of a student, and loses no code and no student', async () => {
+    const page = '<!doctype html><title></title><script id="ensemble-content"></script><script>aEnsHw1b</script>';
+    const files = {
+      'Ann_1_assignsubmission_file/old.txt': code('7701', 1),
+      'Ann_1_assignsubmission_onlinetext/onlinetext.html': ann,
+      'Bob_2_assignsubmission_file/code.pdf': '%PDF',
+      'Cy_3_assignsubmission_file/week.html': Buffer.from(
+        writeHtmlFile(page, '', { link: '#course', pdf: null }).bytes,
+      ).toString(),
+      'Di_4_assignsubmission_file/a.txt': ann.slice(7),
+      'late.txt': code('Ed 7705', 2),
+    };
+    expect(await grade([zipOf(files)])).toMatchObject({
+      rows: ['Ann|7701|3', 'Ed 7705|7705|2', 'Bob||', 'Cy||', 'Di||'],
+      remarks: saying(/Ann_1: .* several codes/, /Bob_2: .* no code/, /Cy_3: .* no code/, /Di_4: the start/),
+    });
+  });
+
+  it('tells namesakes apart', async () => {
+    const { rows } = await grade([zip(`王伟=${code('王伟')}`, `王伟=${code('王伟', 1)}`, '王伟=')]);
+    expect(rows).toEqual(['王伟|王伟|3', '王伟|王伟|1', '王伟||']);
+  });
+
+  it('has numbers that are no student IDs', async () =>
+    expect(await grade([zip(`Ann=${code('9002')}`, `Bob=${code('9001')}`)])).toMatchObject({
+      rows: ['Ann|9002|3', 'Bob|9001|3'],
+      remarks: [],
+    }));
+
+  it('replaces the empty rows of an earlier one, also in a large anonymous class', async () => {
+    const ids = Array.from({ length: 110 }, (_, i) => String(7000 + i));
+    const sentBy = (count) => zip(...ids.map((id, i) => `Participant=${i < count ? code(id) : ''}`));
+    expect(await grade([sentBy(1), sentBy(110)])).toMatchObject({
+      rows: ids.map((id) => `Participant|${id}|3`),
+      remarks: [],
+    });
+  });
+
+  it('is not a workbook that mentions its paths', async () => {
+    const book = workbookOf([sheetOf([['Ann_1_assignsubmission_file', ann]])]);
+    expect((await readExport(zipSync(unzipSync(book), { level: 0 }), 'a')).value).toMatchObject([{ file: 'a' }]);
+  });
+
+  const stored = (size) => Buffer.from(zipSync({ A_1_assignsubmission_file_a: Buffer.alloc(size, 'a') }, { level: 0 }));
+
+  it('is refused if it is incomplete or unpacks to too much', async () => {
+    const claiming = stored(1);
+    claiming.writeUInt32LE(6e7, claiming.indexOf('PK\x01\x02') + 24);
+    const read = await Promise.all(
+      [stored(1).subarray(0, 90), claiming, stored(1e7 + 1)].map((each) => readExport(each, '')),
+    );
+    expect(read.map(({ problem }) => words(problem))).toEqual(
+      saying(/zip .* damaged/, /zip .* bytes/, /zip .* characters/),
+    );
+  });
+});
+
+it.each([
+  ['王伟２０２６００１', '2026001'],
+  ['Lee, Ann (s26-001)', 's26-001'],
+  ['Ann ann.lee@school.test', 'ann.lee@school.test'],
+  ['2026 01', '2026 01'],
+  ['Ann 2', 'Ann 2'],
+])('the typed ID of %s is %s', (typed, id) => expect(typedIdIn(typed)).toBe(id));
+
+describe('the gradebook', () => {
+  const worksheet = lines(
+    'Identifier,"Full name","ID number","Email address",Status,Grade,"Maximum Grade","Online text"',
+    `"Participant 9001","Ann Lee",,ann@school.test,Submitted,,100.00,<p>${ann}</p>`,
+    '"Participant 9002","Bob Wu",,bob@school.test,"No submission",,100.00,',
+  );
+
+  it('has the addresses of the offline grading worksheet, and warns of a late code without one', async () => {
+    expect(await grade([worksheet])).toMatchObject({
+      rows: ['Participant 9001|Ann Lee||ann@school.test|3', 'Participant 9002|Bob Wu||bob@school.test|'],
+      warnings: [],
+    });
+    const { warnings } = await grade([worksheet, lines(code('Cy'))]);
+    expect(warnings).toEqual(saying(/“Identifier”/, /“Email address” .* Cy \(row 3\)\. .*Moodle/));
+  });
+
+  it('warns of a typed name, and of an ID that two students have typed', async () => {
+    const sent = zip(`Ann=${ann}`, `Bob=${code('7701', 0)}`, `Cy Wu=${code('Cy Wu')}`, `Di=${code('dlee')}`);
+    expect((await grade([sent])).warnings).toEqual(saying(/for Cy Wu \(row 4\)\./, /Ann \(row 2\).*Bob \(row 3\)/));
+  });
+
+  it('has the titles and the IDs of Canvas', async () => {
+    const quiz = lines('name,id,sis_id,section,Code', `"Lee, Ann",41,7701,A,${ann}`, 'Bob,42,7702,B,', 'Di,44,7704,B,');
+    expect(await grade([quiz, lines(code('7702', 2), code('Cy 7703', 1))], { format: 'canvas' })).toMatchObject({
+      titles: 'Student|ID|Section|W',
+      rows: ['Lee, Ann|41|A|3', 'Bob|42|B|2', 'Cy 7703|||1', 'Di|44|B|'],
+      warnings: saying(/Cy 7703 \(row 4\)\. Canvas/),
+    });
+  });
+
+  it('scales to two decimals, and keeps an empty cell empty', async () => {
+    const sent = zip(...[0, 1, 2, 3].map((points) => `S=${code(`770${points}`, points)}`), 'T=');
+    const { rows } = await grade([sent], { maximum: 100 });
+    expect(rows.map((row) => row.split('|')[2])).toEqual(['0', '33.33', '66.67', '100', '']);
+  });
+
+  it('takes only a clear maximum', () => {
+    expect(['100.00', ' 7,5', '１０'].map(readMaximum)).toEqual([100, 7.5, 10]);
+    expect(['', '0', '-5', '1,000', '1e2', '10%', '10001'].filter((each) => readMaximum(each) !== null)).toEqual([]);
+  });
+});
