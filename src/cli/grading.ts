@@ -5,7 +5,7 @@ import { printableLine } from '../engine/text/printable';
 import { csvOf } from '../engine/trace-formats/csv-of';
 import { type GradedClass, gradebookOf } from '../features/practice/model/gradebook';
 import { reportOf, type Sitting, tasksIn } from '../features/practice/model/grades';
-import { type Library, needsArchive, type Task } from '../features/practice/model/task';
+import { isOwn, type Library, needsArchive, type Task } from '../features/practice/model/task';
 import type { Answer } from './answer';
 import type { Request } from './arguments';
 import { speechIn } from './ask';
@@ -22,11 +22,15 @@ export async function libraryFor(sitting: Sitting): Promise<Library> {
   const archive = needsArchive(tasksIn(sitting), questions) ? readQuestionArchive() : undefined;
   // A student can answer in any language.
   await Promise.all(languages.map(loadTexts));
+  const reader = sitting.tasks.some(isOwn) ? await import('../features/practice/model/pose-own-task') : undefined;
+  const editions = [...questions, ...(archive?.questions ?? [])];
   const entries = await loadEntries(
-    sitting.tasks.flatMap((task) => setupsOfTask(task, [...questions, ...(archive?.questions ?? [])])),
+    sitting.tasks.flatMap((task) =>
+      reader && isOwn(task) ? reader.setupsOfOwnTask(task) : setupsOfTask(task, editions),
+    ),
     languages,
   );
-  return { entries, questions, archive, cutScenario };
+  return { entries, questions, archive, cutScenario, poseOwnTask: reader?.poseOwnTask };
 }
 
 function setupsOfTask({ id, scenario, revision }: Task, questions: readonly Question[]): readonly Naming[] {

@@ -225,7 +225,7 @@ describe('ensemble grade', () => {
   });
 
   it('refuses a file without a code, and homework of a later version', async () => {
-    const later = file('later.json', JSON.stringify({ ...homework, version: 2 }));
+    const later = file('later.json', JSON.stringify({ ...homework, version: 3 }));
     for (const args of [
       [path, file('none.txt', 'hello')],
       [later, ann],

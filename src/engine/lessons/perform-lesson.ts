@@ -58,12 +58,11 @@ type Sequel =
 const emptyStage: Stage = { cursor: null, picture: 'disks', values: {}, marks: new Map(), replays: new Map() };
 
 /** Makes the runs of a lesson. It fails at the first moment, value or expectation that is not there. */
-export function performLesson(lesson: Lesson, library: Library): Tried<PerformedLesson> {
-  return carrying(carrierOf([lesson], library), () => performStops(lesson, library));
+export function performLesson(lesson: Lesson, library: Library, count = newStepCount()): Tried<PerformedLesson> {
+  return carrying(carrierOf([lesson], library), () => performStops(lesson, { library, count }));
 }
 
-function performStops({ stops, ...head }: Lesson, library: Library): Tried<PerformedLesson> {
-  const means = { library, count: newStepCount() };
+function performStops({ stops, ...head }: Lesson, means: Means): Tried<PerformedLesson> {
   let stage = emptyStage;
   const performed = tryEach(stops, (stop) => {
     const done = (lacksRun(stop) || (stage.cursor === null && needsNoRun(stop)) ? performText : performStop)(

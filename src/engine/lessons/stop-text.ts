@@ -78,8 +78,14 @@ export function withPhrases<Stop extends Worded>(stop: Stop, change: (phrase: Ph
     choices: choices.map((choice) => choice.map(change)),
     afterwards: mapPhrases(afterwards, change),
   });
-  return { ...stop, texts: Object.fromEntries(Object.entries(stop.texts).map(([tag, text]) => [tag, changed(text)])) };
+  return { ...stop, texts: mapLanguages(stop.texts, changed) };
 }
+
+export const mapLanguages = <From, To>(
+  texts: Readonly<Record<string, From>>,
+  change: (text: From) => To,
+): Readonly<Record<string, To>> =>
+  Object.fromEntries(Object.entries(texts).map(([language, text]) => [language, change(text)]));
 
 /** What to say about a question, and what an interviewer asks next. */
 export interface KeyPoints {

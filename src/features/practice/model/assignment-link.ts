@@ -1,22 +1,19 @@
 import { fromBase64Url, toBase64Url } from '../../../engine/sharing/base64url';
 import { deflate, inflate } from '../../../engine/sharing/deflate';
 import { readHtmlFile } from '../../../engine/sharing/one-file/html-file';
-import { type Handout, handoutSchema } from './homework';
+import { type Handout, handoutSchema, largestHandout } from './homework';
 import { type ReadData, readData } from './read-json';
 
 export const linkKey = '#study=';
 
-/** In bytes, after decompression. */
-const largestAssignment = 200_000;
-
-/** The link contains the whole assignment, and no answer. */
+/** The link contains the whole assignment. Only own tasks have their answers in it. */
 export async function linkTo(assignment: Handout, page: string): Promise<string> {
   return `${page}${linkKey}${toBase64Url(deflate(JSON.stringify(assignment)))}`;
 }
 
 export async function assignmentInLink(link: string): Promise<ReadData<Handout>> {
   const bytes = fromBase64Url(link.slice(link.indexOf(linkKey) + linkKey.length));
-  const read = bytes && inflate(bytes, largestAssignment);
+  const read = bytes && inflate(bytes, largestHandout);
   if (!read?.ok) return { ok: false, problem: { id: 'study.file.brokenLink', values: {} } };
   return readData(read.text, handoutSchema, 'assignment');
 }

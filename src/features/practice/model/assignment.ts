@@ -1,10 +1,13 @@
 import * as v from 'valibot';
 import { mostTasks } from '../../../engine/questions/most-tasks';
-import { seenIn, taskSchema } from './task';
+import { seenIn, type Task, taskSchema } from './task';
 
 export { mostTasks };
 
-const tasksSchema = v.pipe(v.array(taskSchema), v.minLength(1), v.maxLength(mostTasks));
+export const taskListSchema = (task: v.GenericSchema<unknown, Task>): v.GenericSchema<unknown, Task[]> =>
+  v.pipe(v.array(task), v.minLength(1), v.maxLength(mostTasks));
+
+const tasksSchema = taskListSchema(taskSchema);
 
 export const assignmentSchema = v.object({
   format: v.literal('ensemble-assignment'),

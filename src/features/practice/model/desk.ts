@@ -1,10 +1,10 @@
 import * as v from 'valibot';
-import { answersSchema, assignmentSchema } from './assignment';
-import { studentKey } from './homework';
+import { answersSchema, taskListSchema } from './assignment';
+import { homeworkVersionSchema, studentKey } from './homework';
 import { noProgress, type Progress } from './progress';
 import type { Round } from './round';
 import { submissionSchema } from './submission';
-import { seenSchema } from './task';
+import { homeworkTaskSchema, isOwn, ownTaskChecksum, seenSchema } from './task';
 
 /** All work in the study mode. The tabs of a browser share it. */
 export interface Desk {
@@ -18,11 +18,12 @@ export interface Desk {
 
 /** The answers of a class that the teacher has opened, and the names of the files that do not belong to them. */
 export const gradedSchema = v.object({
-  ...v.omit(assignmentSchema, ['format']).entries,
+  title: v.string(),
+  tasks: taskListSchema(homeworkTaskSchema),
   sheets: v.array(answersSchema),
   skipped: v.array(v.string()),
   /** Homework has codes instead of sheets. */
-  homework: v.optional(v.object({ version: v.literal(1), codes: v.array(submissionSchema) })),
+  homework: v.optional(v.object({ version: homeworkVersionSchema, codes: v.array(submissionSchema) })),
 });
 export type Graded = v.InferOutput<typeof gradedSchema>;
 
@@ -49,9 +50,9 @@ export const emptyDesk: Desk = {
   draft: { title: '', questions: [], goal: '', hidden: '', seed: 0, isHomework: true },
 };
 
-/** Never change this: saved rounds are found by it. */
+/** Never change this: saved rounds are found by it. A whole own task would store its pictures again wherever the key is. */
 export const assignmentKey = ({ title, tasks }: Pick<Graded, 'title' | 'tasks'>): string =>
-  JSON.stringify([title, tasks]);
+  JSON.stringify([title, tasks.map((task) => (isOwn(task) ? [task.id, ownTaskChecksum(task)] : task))]);
 
 /** Never change this either. */
 export const homeworkKey = (homework: Pick<Graded, 'title' | 'tasks'>): string => `homework${assignmentKey(homework)}`;

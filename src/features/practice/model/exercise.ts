@@ -4,6 +4,8 @@ import type { SheetView } from '../../../engine/contract/sheet-names';
 import type { Token } from '../../../engine/contract/story';
 import { ownValue } from '../../../engine/kernel/own-value';
 import type { Sentence } from '../../../engine/kernel/sentence';
+import type { Phrase } from '../../../engine/lessons/lesson';
+import type { PerformedStop } from '../../../engine/lessons/perform-lesson';
 import type { FigureTable } from '../../../engine/questions/figure-plan';
 import type { StepCount } from '../../../engine/questions/limits';
 import type { Tried } from '../../../engine/questions/mistake';
@@ -53,8 +55,18 @@ export interface Exercise {
   readonly followUp: { readonly asks: Wording; readonly reply: Wording } | null;
   /** Where well-known study notes are wrong. */
   readonly notes: Wording | null;
+  /** Only a vote from a teacher's lecture has this. */
+  readonly own?: OwnVote;
   /** The run in which this wrong answer is right. */
   wrongRun(answer: string): WrongRun | null;
+}
+
+export interface OwnVote {
+  /** All that a student may see before handing in: no answer, no explanation, and no step after `ask`. */
+  readonly asked: PerformedStop;
+  readonly stop: PerformedStop;
+  /** They define the macros of its formulas. */
+  readonly phrases: readonly Phrase[];
 }
 
 export interface Prompt {

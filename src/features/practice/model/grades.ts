@@ -6,7 +6,7 @@ import type { Answers } from './assignment';
 import { type Exercise, type Prompt, type Speech, worded } from './exercise';
 import { poseTask, tooManyHoursIn } from './pose-task';
 import { answerText } from './sheet';
-import { askedBy, type Library, namedRevision, type Task } from './task';
+import { askedBy, isSameForAll, type Library, namedRevision, type Task } from './task';
 import { answersFrom } from './written-answer';
 
 /** What a report needs of an exercise. */
@@ -96,7 +96,7 @@ const asSeen = (task: Task, { edition, revision, ownSeed }: Task): Task =>
 function poserOf(library: Library): (task: Task, file: string, count: StepCount) => Tried<Exercise> {
   const known = new Map<string, Tried<Exercise>>();
   return (task, file, count) => {
-    const asked = task.scenario === undefined ? askedBy(task, library, file) : succeed(null);
+    const asked = isSameForAll(task) ? succeed(null) : askedBy(task, library, file);
     if (!asked.ok) return asked;
     const key = `${asked.value?.question.edition} ${namedRevision(task, library) ?? lastUnnamedRevision} ${asked.value?.seed}`;
     const posed = known.get(key) ?? poseTask(task, library, file, count);

@@ -2,7 +2,7 @@ import type { Content, Refused } from '../../../engine/sharing/one-file/content'
 import { assignmentInLink, linkTo } from './assignment-link';
 import type { Handout } from './homework';
 
-/** The file has the link and nothing else, so no answer, student or grade. */
+/** The file has the link and nothing else, so no student or grade. */
 export async function handoutFile(
   handout: Handout,
 ): Promise<(Content & { readonly ok: true; readonly title: string }) | Refused> {

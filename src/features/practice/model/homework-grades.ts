@@ -6,7 +6,7 @@ import { type Grades, type Mark, markOf } from './grades';
 import { type Titled, tasksFor } from './homework';
 import type { HandedIn } from './homework-code';
 import { poseHomework } from './pose-task';
-import type { Library } from './task';
+import { isSameForAll, type Library } from './task';
 
 /** The mark for each task of one student. `blank` are the grades of the homework without any student. */
 export function marksOf(homework: Titled, blank: Grades, handedIn: HandedIn, library: Library): readonly Mark[] {
@@ -14,7 +14,7 @@ export function marksOf(homework: Titled, blank: Grades, handedIn: HandedIn, lib
   return tasksFor(homework, handedIn.student).map((task, i) => {
     const values = handedIn.answers[i] ?? [];
     if (values.length === 0) return null;
-    const shared = task.scenario === undefined ? undefined : blank.rows[i]?.exercise;
+    const shared = isSameForAll(task) ? blank.rows[i]?.exercise : undefined;
     const posed = shared ? succeed(shared) : poseHomework(task, library, homework.tasks);
     if (!posed.ok) return null;
     const mark = markOf(posed.value, decodedAnswers(posed.value, values), count);
@@ -37,6 +37,6 @@ export const withStudents = (
   rows: rows.map(({ exercise }, i) => ({
     exercise,
     marks: marks.map((own) => own[i] ?? null),
-    isHomework: true,
+    isHomework: exercise.own === undefined,
   })),
 });

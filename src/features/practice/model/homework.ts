@@ -1,36 +1,66 @@
 import * as v from 'valibot';
 import { crc32 } from '../../../engine/trace-formats/crc32';
-import { type Assignment, assignmentSchema } from './assignment';
-import type { Task } from './task';
+import { type Assignment, assignmentSchema, taskListSchema } from './assignment';
+import { homeworkTaskSchema, isOwn, isSameForAll, type Task } from './task';
 import { isObject } from './three-way';
 
-/** An assignment in which each student has their own numbers. Version 1 means `poseHomework` and the functions of this file as they are. */
-export const homeworkSchema = v.object({
+/** An assignment in which each student has their own numbers. Both versions mean `poseHomework` and the functions of this file as they are. */
+export interface Homework {
+  readonly format: 'ensemble-homework';
+  readonly version: 1 | 2;
+  readonly title: string;
+  readonly tasks: Task[];
+}
+
+export const homeworkVersionSchema = v.picklist([1, 2]);
+
+/** Only own tasks need version 2, so earlier releases still open all other homework. */
+export const homeworkVersion = (tasks: readonly Task[]): Homework['version'] => (tasks.some(isOwn) ? 2 : 1);
+
+/** In bytes of JSON. */
+export const largestHandout = 200_000;
+
+export const fitsHandout = (handout: Handout): boolean =>
+  new TextEncoder().encode(JSON.stringify(handout)).length <= largestHandout;
+
+const firstSchema = v.object({
   format: v.literal('ensemble-homework'),
-  version: v.literal(1),
+  version: homeworkVersionSchema,
   ...v.omit(assignmentSchema, ['format']).entries,
 });
-export type Homework = v.InferOutput<typeof homeworkSchema>;
+
+/** Its file has the limit of a link, because the browser stores the pictures with each student's answers. */
+const secondSchema = v.pipe(
+  v.object({ ...firstSchema.entries, tasks: taskListSchema(homeworkTaskSchema) }),
+  v.rawCheck(({ dataset, addIssue }) => {
+    if (dataset.typed && !fitsHandout(dataset.value))
+      addIssue({ message: 'study.file.tooLarge', expected: String(largestHandout / 1000) });
+  }),
+);
+
 export type Titled = Pick<Homework, 'title' | 'tasks'>;
 
 export const homeworkOf = ({ title, tasks }: Titled): Homework => ({
   format: 'ensemble-homework',
-  version: 1,
+  version: homeworkVersion(tasks),
   title,
   tasks,
 });
 
 /** What a teacher hands out as a link or a file. */
 export type Handout = Assignment | Homework;
-export const handoutSchema: v.GenericSchema<unknown, Handout> = v.lazy((data) =>
-  isObject(data) && data.format === 'ensemble-homework' ? homeworkSchema : assignmentSchema,
-);
+export const handoutSchema: v.GenericSchema<unknown, Handout> = v.lazy((data) => {
+  if (!isObject(data) || data.format !== 'ensemble-homework') return assignmentSchema;
+  return data.version === 2 ? secondSchema : firstSchema;
+});
 
 const checksumOf = (data: unknown): number => Number.parseInt(crc32(JSON.stringify(data)), 16);
 
 /** The 25 bits by which a code names its homework. Never change this: codes contain it. */
-export const homeworkId = ({ title, tasks }: Titled): number =>
-  checksumOf([title, tasks.map(({ id, edition, revision, scenario }) => [id, edition, revision, scenario])]) % 2 ** 25;
+export const homeworkId = ({ title, tasks }: Titled): number => checksumOf([title, tasks.map(checkedFields)]) % 2 ** 25;
+
+const checkedFields = (task: Task): readonly unknown[] =>
+  isOwn(task) ? [task.id, task.lesson, task.macros] : [task.id, task.edition, task.revision, task.scenario];
 
 /** In characters. */
 export const longestName = 60;
@@ -47,10 +77,10 @@ export const tidyName = (typed: string): string =>
 /** Case, spaces and full-width letters do not make another student. Never change this: the numbers follow from it. */
 export const studentKey = (name: string): string => name.normalize('NFKC').toLowerCase().replace(/\s/g, '');
 
-/** The tasks with the numbers of this student. A goal of the teacher has none. Never change this: codes are graded by it. */
+/** The tasks with the numbers of this student. Those of the teacher have none. Never change this: codes are graded by it. */
 export function tasksFor(homework: Titled, student: string): readonly Task[] {
   const id = homeworkId(homework);
   return homework.tasks.map((task, i) =>
-    task.scenario === undefined ? { ...task, ownSeed: checksumOf([id, studentKey(student), i]) % 1e9 } : task,
+    isSameForAll(task) ? task : { ...task, ownSeed: checksumOf([id, studentKey(student), i]) % 1e9 },
   );
 }

@@ -12,11 +12,15 @@ import { lastUnnamedRevision } from '../../../engine/trace-formats/version';
 import { type Exercise, sentence } from './exercise';
 import { poseNear } from './pose';
 import { goalPrompt } from './prompts';
-import { askedBy, type Library, type Task } from './task';
+import { askedBy, isOwn, isSameForAll, type Library, type Task } from './task';
 
-/** `file` names the assignment in error messages. The goals of one assignment share their `count`. */
+/** `file` names the assignment in error messages. The goals and own tasks of one assignment share their `count`. */
 export function poseTask(task: Task, library: Library, file: string, count = newStepCount()): Tried<Exercise> {
-  const { entries } = library;
+  const { entries, poseOwnTask } = library;
+  if (isOwn(task)) {
+    assert(poseOwnTask !== undefined, 'the library of an own task can read lessons');
+    return poseOwnTask(task, library, `${file}: ${task.id}`, count);
+  }
   if (task.scenario !== undefined) return poseGoal(task.scenario, library, `${file}: ${task.id}`, task.revision, count);
   const asked = askedBy(task, library, file);
   return asked.ok ? poseNear(asked.value.question, asked.value.seed, entries, asked.value.revision) : asked;
@@ -30,12 +34,22 @@ export function poseHomework(task: Task, library: Library, tasks: readonly Task[
   return succeed({ ...posed.value, prompts: [prompts[(task.ownSeed ?? 0) % prompts.length] ?? prompts[0]] });
 }
 
-/** The limit that the goals of an assignment exceed, or null. It stops running them there. */
+/** The limit that the goals and own tasks of an assignment exceed, or null. It stops running them there. */
 export function limitExceededBy(tasks: readonly Task[], library: Library): 'hours' | 'steps' | null {
   if (tooManyHoursIn(tasks, library, '') !== null) return 'hours';
   const count = newStepCount();
-  for (const task of tasks) if (task.scenario !== undefined && !isOverLimit(count)) poseTask(task, library, '', count);
+  for (const task of tasks) if (isSameForAll(task) && !isOverLimit(count)) poseTask(task, library, '', count);
   return isOverLimit(count) ? 'steps' : null;
+}
+
+/** Why the first own task that cannot be posed is refused, or null. Its `file` is the number of the task, such as `#2`. */
+export function problemOfOwnTasks(tasks: readonly Task[], library: Library): Diagnostic | null {
+  const count = newStepCount();
+  for (const [i, task] of tasks.entries()) {
+    const posed = isOwn(task) ? poseTask(task, library, '', count) : null;
+    if (posed?.ok === false) return { ...posed.problem, file: `#${i + 1}` };
+  }
+  return null;
 }
 
 const hour = 3_600_000_000;

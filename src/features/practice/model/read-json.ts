@@ -29,6 +29,8 @@ export function readData<T>(
     found: issue.received.slice(0, 60),
     wanted: issue.expected ?? issue.type,
   };
+  // The message of such a check is the id of its text.
+  if (issue.type === 'raw_check') return { ok: false, problem: { id: issue.message, values } };
   return {
     ok: false,
     problem: { id: issue.input === undefined ? 'study.file.noField' : 'study.file.wrongField', values },

@@ -1,11 +1,14 @@
 import * as v from 'valibot';
 import type { Exercise } from './exercise';
+import { homeworkVersionSchema } from './homework';
 import { type Outcome, outcomeOf, recallOf } from './progress';
-import { type Task, taskSchema } from './task';
+import { ownTaskSchema, type Task, taskSchema } from './task';
+
+const anyTaskSchema = v.object({ ...taskSchema.entries, ...v.partial(v.omit(ownTaskSchema, ['id'])).entries });
 
 const itemSchema = v.object({
   /** A task of an assignment, or a question with the seed to try first. */
-  ...taskSchema.entries,
+  ...anyTaskSchema.entries,
   /** One answer for each prompt so far. Null means "I don't know". */
   given: v.array(v.nullable(v.string())),
   /** The commands of a goal that the user is still working on. */
@@ -27,7 +30,7 @@ export const roundSchema = v.object({
       title: v.string(),
       student: v.string(),
       /** Only for homework. The code is null until the student hands it in, and so is each result. */
-      homework: v.optional(v.object({ version: v.literal(1), code: v.nullable(v.string()) })),
+      homework: v.optional(v.object({ version: homeworkVersionSchema, code: v.nullable(v.string()) })),
     }),
   ),
   items: v.array(itemSchema),
@@ -70,7 +73,7 @@ export const itemFor = (id: string): Item => ({ id, given: [], result: null });
 export const itemOf = (task: Task): Item => ({ ...task, ...itemFor(task.id) });
 
 /** The task of an item, without the answers. */
-export const taskOf = (item: Item): Task => v.parse(taskSchema, item);
+export const taskOf = (item: Item): Task => v.parse(anyTaskSchema, item);
 
 export const codeOf = ({ assignment }: Round): string | null => assignment?.homework?.code ?? null;
 

@@ -1,12 +1,15 @@
 import * as v from 'valibot';
 import type { ProtocolEntry } from '../../../engine/contract/entry';
 import { currentRevision } from '../../../engine/kernel/revision';
+import type { StepCount } from '../../../engine/questions/limits';
 import { fail, succeed, type Tried } from '../../../engine/questions/mistake';
 import type { Question } from '../../../engine/questions/question';
 import type { CutScenario } from '../../../engine/scenario/cut';
+import { crc32 } from '../../../engine/trace-formats/crc32';
 import { lastUnnamedRevision } from '../../../engine/trace-formats/version';
-import type { Source } from './exercise';
+import type { Exercise, Source } from './exercise';
 import type { QuestionArchive } from './question-archive';
+import { isObject } from './three-way';
 
 /** The text and the engine that a student has seen. What names neither has the first edition and `lastUnnamedRevision`. */
 export const seenSchema = v.object({
@@ -26,7 +29,36 @@ export const taskSchema = v.object({
   /** This student has other numbers than the rest of the class. It replaces the seed in the id. */
   ownSeed: v.optional(v.pipe(v.number(), v.safeInteger(), v.minValue(0))),
 });
-export type Task = v.InferOutput<typeof taskSchema>;
+
+/** A vote from a teacher's lecture. Only homework of version 2 has such tasks. */
+export const ownTaskSchema = v.object({
+  id: v.pipe(v.string(), v.startsWith('own-')),
+  /** A lesson of one stop, as Markdown. */
+  lesson: v.string(),
+  /** TeX that defines the macros of its formulas. */
+  macros: v.optional(v.string()),
+});
+export type OwnTask = v.InferOutput<typeof ownTaskSchema>;
+
+export type Task = v.InferOutput<typeof taskSchema> & {
+  lesson?: string | undefined;
+  macros?: string | undefined;
+};
+
+export const homeworkTaskSchema: v.GenericSchema<unknown, Task> = v.lazy((data) =>
+  isObject(data) && data.lesson !== undefined
+    ? v.object({ ...ownTaskSchema.entries, scenario: v.optional(v.undefined()) })
+    : taskSchema,
+);
+
+export const isOwn = (task: Task): task is OwnTask => task.lesson !== undefined;
+
+/** Whether the teacher has made the task. It then has no numbers that could differ between students. */
+export const isSameForAll = (task: Task): boolean => isOwn(task) || task.scenario !== undefined;
+
+/** Never change this: saved rounds are found by it. */
+export const ownTaskChecksum = ({ lesson, macros }: Omit<OwnTask, 'id'>): string =>
+  crc32(JSON.stringify([lesson, macros]));
 
 export interface Library {
   readonly entries: readonly ProtocolEntry[];
@@ -35,6 +67,10 @@ export interface Library {
   readonly archive?: QuestionArchive | undefined;
   /** It can be absent unless a task is a goal. It contains the YAML library, which the page loads only then. */
   readonly cutScenario?: CutScenario | undefined;
+  /** It can be absent unless a task `isOwn`. It contains the parser of Markdown, which the page loads only then. */
+  readonly poseOwnTask?:
+    | ((task: OwnTask, library: Library, file: string, count: StepCount) => Tried<Exercise>)
+    | undefined;
 }
 
 export const seenIn = ({ edition, revision }: Seen): Seen => ({ edition, revision });

@@ -1,0 +1,83 @@
+import { isQuoted, phrasesIn } from '../../../engine/lessons/blocks';
+import { headlinePhrases, lacksRun, type Phrase, type Stop } from '../../../engine/lessons/lesson';
+import { mayHaveCode } from '../../../engine/lessons/may-have-code';
+import { performLesson } from '../../../engine/lessons/perform-lesson';
+import { isEmbedded } from '../../../engine/lessons/pictures';
+import { readLesson } from '../../../engine/lessons/read-lesson';
+import type { Library } from '../../../engine/lessons/staging';
+import { mapLanguages, phrasesOfStop, withPhrases } from '../../../engine/lessons/stop-text';
+import { type Definitions, definitionsIn, usedMacros } from '../../../engine/lessons/used-macros';
+import { succeed, type Tried } from '../../../engine/questions/mistake';
+import { fitsHandout, homeworkOf } from '../../practice/model/homework';
+import type { LectureVote, LeftOut } from '../../practice/model/lecture-vote';
+import { type OwnTask, ownTaskChecksum } from '../../practice/model/task';
+import type { Prediction } from './answers';
+import { lectureMarkdown } from './lecture-markdown';
+import { lectureFile, lectureStopOf } from './open-lecture';
+import { projectedStop } from './projected-stop';
+
+/** The votes in the file of a lecture, as tasks for homework. No rule's code runs for this. */
+export function homeworkVotes(text: string, library: Library): Tried<readonly LectureVote[]> {
+  if (text === '') return succeed([]);
+  const read = readLesson({ file: lectureFile, text });
+  if (!read.ok) return read;
+  const { stops } = read.value;
+  const safe = stopsWithoutCode(stops).filter(({ kind }) => kind !== 'slide');
+  const [first, ...others] = safe;
+  const lesson = first && performLesson({ ...read.value, stops: [first, ...others] }, library);
+  if (lesson?.ok === false) return lesson;
+  const bodies = stops.flatMap((stop) => Object.values(stop.bodies));
+  const definitions = definitionsIn(bodies.flatMap((body) => [...headlinePhrases(body), ...phrasesIn(body.blocks)]));
+  return succeed(
+    stops.flatMap((stop, index): readonly LectureVote[] => {
+      if (stop.kind !== 'predict') return [];
+      const vote = lesson?.value.stops[safe.indexOf(stop)];
+      if (vote?.kind === 'predict') return [offerOf(vote, index, definitions)];
+      return [{ index, headline: mapLanguages(stop.bodies, ({ headline }) => headline), task: null, reason: 'code' }];
+    }),
+  );
+}
+
+/** A stop that opens no run continues the one before, with its code. */
+function stopsWithoutCode(stops: readonly Stop[]): readonly Stop[] {
+  let hasCode = false;
+  return stops.filter((stop) => {
+    if (lacksRun(stop)) return true;
+    hasCode =
+      stop.directions.some(mayHaveCode) || (hasCode && !stop.directions.some(({ text }) => /^open\s/.test(text)));
+    return !hasCode;
+  });
+}
+
+function offerOf(vote: Prediction, index: number, definitions: Definitions): LectureVote {
+  const named = { index, headline: mapLanguages(vote.texts, ({ headline }) => headline) };
+  if (vote.answer === null) return { ...named, task: null, reason: 'noAnswer' };
+  const task = taskOf(vote, definitions);
+  return fitsHandout(homeworkOf({ title: '', tasks: [task] }))
+    ? { ...named, task, leftOut: leftOutOf(vote) }
+    : { ...named, task: null, reason: 'tooLarge' };
+}
+
+/** The lesson is written anew from the stop, so nothing else of the lecture reaches it, not even the title. */
+function taskOf(vote: Prediction, definitions: Definitions): OwnTask {
+  const shown = withPhrases(projectedStop(vote), (each) => (isMissingPicture(each) ? { ...each, source: '' } : each));
+  const lesson = lectureMarkdown({
+    title: { en: '' },
+    stops: [lectureStopOf({ ...shown, page: undefined, switches: {} })],
+  });
+  const macros = usedMacros(phrasesOfStop(shown), definitions);
+  const content = { lesson, ...(macros !== '' && { macros }) };
+  return { id: `own-${ownTaskChecksum(content)}`, ...content };
+}
+
+/** Its address can be a path on the lecturer's computer. */
+const isMissingPicture = ({ source }: Phrase): boolean => source !== undefined && !isEmbedded(source);
+
+function leftOutOf(vote: Prediction): readonly LeftOut[] {
+  const has: Readonly<Record<LeftOut, boolean>> = {
+    page: vote.page !== undefined,
+    notes: Object.values(vote.texts).some(({ blocks, afterwards }) => ![...blocks, ...afterwards].every(isQuoted)),
+    picture: phrasesOfStop(projectedStop(vote)).some(isMissingPicture),
+  };
+  return (['page', 'notes', 'picture'] as const).filter((part) => has[part]);
+}
