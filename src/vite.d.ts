@@ -6,7 +6,7 @@ declare module '*.txt?parts' {
 
 /** The questions and background pages of all protocols, such as `raft/questions/repair.txt` (`scripts/vite-scenarios.mjs`). */
 declare module 'virtual:study-files' {
-  const files: Readonly<Record<string, import('../scenario/parts').Parts>>;
+  const files: Readonly<Record<string, import('./engine/scenario/parts').Parts>>;
   export default files;
 }
 
