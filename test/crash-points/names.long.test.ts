@@ -136,7 +136,7 @@ async function expectTrueNames(kind, { size, seed, commands = '' }, checksOutcom
     expect(point.varies === true, where).toBe(outcome === varies);
     if (checksOutcomes && outcome !== varies)
       expect(summaryOf(finish(outcomeOf(start, struck))), where).toBe(
-        outcome.replace('N-1', size - 1).replace('N', size),
+        outcome.replace(/\bN(?:-(\d))?/, (_, less = 0) => size - less),
       );
   }
 }
