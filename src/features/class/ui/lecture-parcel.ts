@@ -1,11 +1,11 @@
 import { longestLesson, type Phrase } from '../../../engine/lessons/lesson';
+import { projected } from '../../../engine/lessons/lesson-text';
 import type { PerformedLesson, PerformedStop } from '../../../engine/lessons/perform-lesson';
 import { foldPictures } from '../../../engine/lessons/pictures';
 import { phrasesOfStop, withPhrases } from '../../../engine/lessons/stop-text';
 import { crc32 } from '../../../engine/trace-formats/crc32';
 import { lectureMarkdown } from '../../lecture/model/lecture-markdown';
 import { lectureOf } from '../../lecture/model/open-lecture';
-import { projectedStop } from '../../lecture/model/projected-stop';
 import { classLimits } from '../model/limits';
 import type { Parcel } from '../model/pieces';
 
@@ -13,8 +13,15 @@ import type { Parcel } from '../model/pieces';
 export const publicText = (lesson: PerformedLesson): string =>
   lectureMarkdown(lectureOf({ ...lesson, sources: [], stops: lesson.stops.map(publicStop) }));
 
-const publicStop = (stop: PerformedStop): PerformedStop =>
-  projectedStop(stop.kind === 'predict' ? { ...stop, answer: null } : stop);
+function publicStop({ comments: _, ...stop }: PerformedStop): PerformedStop {
+  const texts = Object.fromEntries(
+    Object.entries(stop.texts).map(([language, text]) => [
+      language,
+      { ...text, blocks: projected(stop, text.blocks), afterwards: projected(stop, text.afterwards) },
+    ]),
+  );
+  return stop.kind === 'predict' ? { ...stop, texts, answer: null } : { ...stop, texts };
+}
 
 /** The largest pictures stay behind until the rest fits the relay. If the text itself is too long, phones only vote. */
 export function parcelOf(lesson: PerformedLesson): Parcel & { readonly missingPictures: number } {

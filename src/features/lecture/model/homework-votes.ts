@@ -14,7 +14,6 @@ import { type OwnTask, ownTaskChecksum } from '../../practice/model/task';
 import type { Prediction } from './answers';
 import { lectureMarkdown } from './lecture-markdown';
 import { lectureFile, lectureStopOf } from './open-lecture';
-import { projectedStop } from './projected-stop';
 
 /** The votes in the file of a lecture, as tasks for homework. No rule's code runs for this. */
 export function homeworkVotes(text: string, library: Library): Tried<readonly LectureVote[]> {
@@ -60,7 +59,7 @@ function offerOf(vote: Prediction, index: number, definitions: Definitions): Lec
 
 /** The lesson is written anew from the stop, so nothing else of the lecture reaches it, not even the title. */
 function taskOf(vote: Prediction, definitions: Definitions): OwnTask {
-  const shown = withPhrases(projectedStop(vote), (each) => (isMissingPicture(each) ? { ...each, source: '' } : each));
+  const shown = withPhrases(withoutNotes(vote), (each) => (isMissingPicture(each) ? { ...each, source: '' } : each));
   const lesson = lectureMarkdown({
     title: { en: '' },
     stops: [lectureStopOf({ ...shown, page: undefined, switches: {} })],
@@ -70,14 +69,21 @@ function taskOf(vote: Prediction, definitions: Definitions): OwnTask {
   return { id: `own-${ownTaskChecksum(content)}`, ...content };
 }
 
+/** Above the options, only quotes are for the audience. All that follows the options is the explanation. */
+const withoutNotes = (vote: Prediction): Prediction => ({
+  ...vote,
+  comments: undefined,
+  texts: mapLanguages(vote.texts, (text) => ({ ...text, blocks: text.blocks.filter(isQuoted) })),
+});
+
 /** Its address can be a path on the lecturer's computer. */
 const isMissingPicture = ({ source }: Phrase): boolean => source !== undefined && !isEmbedded(source);
 
 function leftOutOf(vote: Prediction): readonly LeftOut[] {
   const has: Readonly<Record<LeftOut, boolean>> = {
     page: vote.page !== undefined,
-    notes: Object.values(vote.texts).some(({ blocks, afterwards }) => ![...blocks, ...afterwards].every(isQuoted)),
-    picture: phrasesOfStop(projectedStop(vote)).some(isMissingPicture),
+    notes: Object.values(vote.texts).some(({ blocks }) => !blocks.every(isQuoted)),
+    picture: phrasesOfStop(withoutNotes(vote)).some(isMissingPicture),
   };
   return (['page', 'notes', 'picture'] as const).filter((part) => has[part]);
 }
