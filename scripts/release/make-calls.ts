@@ -151,6 +151,7 @@ export async function makeCalls(folder: string): Promise<readonly Call[]> {
   );
   await call(`grade ${classFiles.join(' ')}`, scores);
   await call(`grade ${homeworkFiles.join(' ')}`, scores);
+  await call(`grade ${ownFiles.join(' ')}`, scores);
   const [homework = '', codes = ''] = homeworkFiles.map((file) => readFileSync(join(folder, file), 'utf8'));
   await call(`grade ${await linkTo(JSON.parse(homework), '')} ${codes.match(/ENSHW\S+/g)?.join(' ')}`, scores);
   // A sheet with about one task for each question, and the right answers. No later version may mark one of them wrong.

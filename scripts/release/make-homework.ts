@@ -80,14 +80,14 @@ export async function makeReachedGoal(visit: Visit, folder: string): Promise<rea
   return [handedIn, { name: 'a code with a reached goal', tab: 'teacher', files: goalFiles, grades }];
 }
 
-async function handIn(page: Page): Promise<string> {
+export async function handIn(page: Page): Promise<string> {
   while (await answerPrompt(page));
   await page.getByTestId('study-hand-in').click();
   return page.getByTestId('share-code').inputValue();
 }
 
 /** Takes the first free option or types a number, and skips a goal. False at the end of the homework. */
-async function answerPrompt(page: Page): Promise<boolean> {
+export async function answerPrompt(page: Page): Promise<boolean> {
   const [end, skip, typed] = [
     page.getByTestId('study-hand-in'),
     page.getByTestId('study-skip'),

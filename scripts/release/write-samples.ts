@@ -20,6 +20,7 @@ import { makeFigureCalls } from './make-figures';
 import { makeGradebooks } from './make-gradebooks';
 import { homeworkFiles, makeHomework, makeReachedGoal } from './make-homework';
 import { makeLivePlay } from './make-live-play';
+import { makeOwnHomework, ownFiles } from './make-own-homework';
 import { makePacks } from './make-packs';
 import { makeExerciseCalls, makePastedCalls } from './make-pasted-calls';
 import { zippedLecture } from './make-pdf-lecture';
@@ -61,6 +62,7 @@ export async function writeSamples(folder: string, commit: string): Promise<void
       ...(await makeStudy(visit, folder)),
       ...(await makeHomework(visit, folder)),
       ...(await makeReachedGoal(visit, folder)),
+      ...(await makeOwnHomework(visit, folder)),
     ];
     const gradebooks = await makeGradebooks(visit, folder);
     write('study', [...study, gradebooks.stored]);
@@ -82,7 +84,10 @@ export async function writeSamples(folder: string, commit: string): Promise<void
     return { gradebookCalls: gradebooks.calls, savedPages: await makeSavedPages(visit, folder) };
   });
   const ofRun = files.slice(0, 1).map(({ file }) => file);
-  write('html-files', [...(await makeHtmlFiles(folder, [...ofRun, zippedLecture, homeworkFiles[0]])), ...savedPages]);
+  write('html-files', [
+    ...(await makeHtmlFiles(folder, [...ofRun, zippedLecture, homeworkFiles[0], ownFiles[0]])),
+    ...savedPages,
+  ]);
   write('packs', await makePacks(folder, savedPages));
   write('rule-inputs', await makeRuleInputs());
   write('hosting', await makeHosting());
