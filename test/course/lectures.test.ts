@@ -13,7 +13,12 @@ import { withAnswer, withPlaying } from '../../src/features/lecture/model/answer
 import { withStopMoved, withText } from '../../src/features/lecture/model/lecture';
 import { packLecture, unpackLecture } from '../../src/features/lecture/model/lecture-link';
 import { lectureMarkdown } from '../../src/features/lecture/model/lecture-markdown';
-import { defaultHeadline, offeredQuestions, openQuestion } from '../../src/features/lecture/model/new-stops';
+import {
+  defaultHeadline,
+  offeredQuestions,
+  openQuestion,
+  questionAtFault,
+} from '../../src/features/lecture/model/new-stops';
 import { lectureOf, performAlone, performSource } from '../../src/features/lecture/model/open-lecture';
 import { lineOf, readTyped, withNotes, withRemark } from '../../src/features/lecture/model/typed-text';
 import { performedOnce } from './performed-once';
@@ -111,6 +116,18 @@ describe('a lecture about a crash', () => {
     const [asked, later] = [crash.stretch.trace, future].map(({ steps }) => fingerprint(steps));
     expect([ticked, tick(ticked, 1)].map(endOf)).toEqual([asked, asked]);
     expect([playing, tick(playing, 1), tick(ticked, null)].map(endOf)).toEqual([later, later, later]);
+  });
+
+  it('is offered a question at the crash only if its stop shows the crash and what follows', () => {
+    const stopAfter = (lines) =>
+      performSource({ file: 'own.md', text: text.replace('crash leader', `crash leader\n${lines}`) }, library).value
+        .stops[0];
+    const offerFor = (stop) => questionAtFault(stop, createTranslator('en'));
+    const whole = stopAfter('until settled');
+    const { stretch, second } = performAlone(offerFor(whole).stop, library).value;
+    expect(runOf(stretch)).toEqual(runOf(crash.stretch));
+    expect(fingerprint(second.trace.steps)).toBe(fingerprint(whole.stretch.trace.steps));
+    expect([crash, stopAfter('run 1ms\nfrom here\nuntil settled')].map(offerFor)).toEqual([null, null]);
   });
 
   it('moves a stop', () => {

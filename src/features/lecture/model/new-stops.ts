@@ -102,6 +102,26 @@ export function openQuestion({ stretch, picture, hasClient }: Moment, future: An
   });
 }
 
+export interface FaultQuestion {
+  readonly fault: string;
+  readonly stop: LectureStop;
+}
+
+/**
+ * An open question right after the last fault of a stretch. A crash point plays on to its outcome, so a question at its end would show
+ * the answer. Null if nothing follows a fault.
+ */
+export function questionAtFault(moment: Moment, words: ReportedRun['words']): FaultQuestion | null {
+  const { stretch } = moment;
+  const { entry, trace } = stretch;
+  const summary = summaryOf({ entry, trace, words }, tell(trace, entry.story), shownSteps(stretch));
+  const fault = summary.findLast(({ act }) => act?.isFault)?.act;
+  if (!fault || fault.step === lastStep(trace)) return null;
+  const past = rewind(trace, fault.step);
+  const stop = openQuestion({ ...moment, stretch: { ...stretch, trace: past, to: endOf(past) } }, trace);
+  return { fault: words(fault.says), stop };
+}
+
 const mostOffers = 4;
 
 /** The questions that the run can answer at this moment. If nothing is left to predict, one begins with a crash or a request. */

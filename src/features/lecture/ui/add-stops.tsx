@@ -10,10 +10,12 @@ import type { Progress } from '../../course/ui/picture/stretch-player';
 import { type LectureStop, shownText } from '../model/lecture';
 import {
   defaultHeadline,
+  type FaultQuestion,
   type Moment,
   offeredQuestions,
   openQuestion,
   pointsStop,
+  questionAtFault,
   sequelTo,
   slideStop,
   voteStop,
@@ -66,6 +68,7 @@ export function AddStops({ moment }: { readonly moment: Playhead | null }): JSX.
 interface Offers {
   readonly offered: readonly LectureStop[];
   readonly own: LectureStop;
+  readonly atFault: FaultQuestion | null;
   readonly before: number;
 }
 
@@ -94,13 +97,15 @@ function FromMoment({ progress, shown, last, now }: Playhead): JSX.Element {
     setOffers({
       offered,
       own: openQuestion(moment, isAmid ? shown.trace : null),
+      atFault: progress === 'arrived' ? questionAtFault(now(), t) : null,
       before: editing.at + (isAmid ? 0 : 1),
     });
   };
-  const take = (stop: LectureStop): void => {
-    insertStops(editing, [stop], offers?.before);
+  const take = (stop: LectureStop, before = offers?.before): void => {
+    insertStops(editing, [stop], before);
     setOffers(null);
   };
+  const atFault = offers?.atFault;
   return (
     <>
       <Button
@@ -133,6 +138,18 @@ function FromMoment({ progress, shown, last, now }: Playhead): JSX.Element {
           >
             {t('lecture.offers.own')}
           </button>
+          {atFault && (
+            <button
+              type="button"
+              className="lesson-option"
+              data-testid="lecture-fault-question"
+              onClick={() => take(atFault.stop, editing.at)}
+            >
+              <span>
+                {t('lecture.offers.atFault')} <small>{atFault.fault}</small>
+              </span>
+            </button>
+          )}
         </div>
       )}
     </>
