@@ -23,7 +23,10 @@ export async function studyFrame(main: PageStore): Promise<ComponentType<FramePr
 }
 
 export async function loadStudy(main: PageStore): Promise<Study> {
-  const [{ entries }, cards] = await Promise.all([loadProtocols(main), loadBuilt('cards')]);
+  const [{ entries, scenarios }, cards] = await Promise.all([loadProtocols(main), loadBuilt('cards')]);
+  const library = { entries, scenarios, questions: shippedQuestions };
+  const lateLectures = lateData(async () => (await import('./homework-lectures')).loadLectures(main, library));
+  const lateStopViews = lateData(async () => (await import('./homework-stops')).stopViewsOver(main));
   return {
     entries,
     explainers: await loadExplainers({ entries }),
@@ -36,6 +39,8 @@ export async function loadStudy(main: PageStore): Promise<Study> {
     clock: browserClock(window),
     loadArchive,
     lateArchive: () => lateArchive(''),
+    lateLectures: () => lateLectures(''),
+    lateStopViews: () => lateStopViews(''),
     now: Date.now,
     seed: () => Math.floor(Math.random() * 1_000_000),
   };

@@ -126,7 +126,7 @@ it('the next student of an exercise gets other numbers, and is graded by them', 
 describe('the page of the teacher', () => {
   const paste = (store, pasted) => {
     store.setState(({ draft }) => ({ draft: { ...draft, pasted } }));
-    return openPasted(store, null);
+    return openPasted({ store }, null);
   };
   const codesIn = (store) => Object.values(store.getState().classes).map((each) => each.homework.codes.length);
 

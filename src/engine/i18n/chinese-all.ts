@@ -6,6 +6,7 @@ import crashPoints from './zh-CN/crash-points.json' with { type: 'json' };
 import exportTexts from './zh-CN/export.json' with { type: 'json' };
 import notation from './zh-CN/notation.json' with { type: 'json' };
 import rows from './zh-CN/rows.json' with { type: 'json' };
+import votes from './zh-CN/votes.json' with { type: 'json' };
 
 /** The Simplified Chinese texts of the page and of the command line. */
 export const catalogue: Catalogue = {
@@ -14,6 +15,7 @@ export const catalogue: Catalogue = {
   export: exportTexts,
   'crash-points': crashPoints,
   rows,
+  votes,
   notation,
   cli,
 };

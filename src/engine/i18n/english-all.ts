@@ -3,6 +3,7 @@ import crashPoints from './en/crash-points.json' with { type: 'json' };
 import exportTexts from './en/export.json' with { type: 'json' };
 import notation from './en/notation.json' with { type: 'json' };
 import rows from './en/rows.json' with { type: 'json' };
+import votes from './en/votes.json' with { type: 'json' };
 import { english } from './english';
 import { englishLater } from './english-later';
 import type { Catalogue } from './translator';
@@ -14,6 +15,7 @@ export const catalogue: Catalogue = {
   export: exportTexts,
   'crash-points': crashPoints,
   rows,
+  votes,
   notation,
   cli,
 };

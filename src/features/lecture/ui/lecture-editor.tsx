@@ -149,6 +149,12 @@ function Opened({
                   </Button>
                   <SaveFile id={id} />
                   <GiveToStudents id={id} />
+                  <Button
+                    data-testid="lecture-homework"
+                    onClick={() => main.getState().navigate({ screen: 'homework' })}
+                  >
+                    {t('lecture.homework')}
+                  </Button>
                 </>
               )}
               <PdfChoice label={t(highestPage(lecture) > 0 ? 'lecture.pdf.replace' : 'lecture.pdf.first')} />

@@ -27,12 +27,21 @@ export const gradedSchema = v.object({
 });
 export type Graded = v.InferOutput<typeof gradedSchema>;
 
+/** A vote as it was when the teacher ticked it, with the id of its lecture. */
+const tickedVoteSchema = v.object({
+  lecture: v.string(),
+  headline: v.record(v.string(), v.string()),
+  task: homeworkTaskSchema,
+});
+export type TickedVote = v.InferOutput<typeof tickedVoteSchema>;
+
 /** The assignment that a teacher is making. */
 export const draftSchema = v.object({
   title: v.string(),
   questions: v.array(v.string()),
   /** By question: as it was when the teacher chose it. So the link and the sheet stay the same after an update. */
   seen: v.optional(v.record(v.string(), seenSchema)),
+  own: v.optional(v.array(tickedVoteSchema)),
   goal: v.string(),
   hidden: v.string(),
   seed: v.number(),

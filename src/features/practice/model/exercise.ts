@@ -64,7 +64,7 @@ export interface Exercise {
 export interface OwnVote {
   /** All that a student may see before handing in: no answer, no explanation, and no step after `ask`. */
   readonly asked: PerformedStop;
-  readonly stop: PerformedStop;
+  readonly stop: Extract<PerformedStop, { readonly kind: 'predict' }>;
   /** They define the macros of its formulas. */
   readonly phrases: readonly Phrase[];
 }

@@ -41,6 +41,7 @@ function joinDrafts(drafts: Versions<Draft>): Draft {
     title: threeWay(field('title')),
     questions: joinLists(field('questions'), String),
     seen: threeWay(field('seen'), joinSeen),
+    own: threeWay(field('own'), joinVotes),
     goal: threeWay(field('goal')),
     hidden: threeWay(field('hidden')),
     seed: threeWay(field('seed')),
@@ -48,6 +49,12 @@ function joinDrafts(drafts: Versions<Draft>): Draft {
     pasted: threeWay(field('pasted')),
   };
 }
+
+const joinVotes = (all: Versions<Draft['own']>): Draft['own'] =>
+  joinLists(
+    partOf(all, (votes) => votes ?? []),
+    ({ task }) => task.id,
+  );
 
 function joinSeen(all: Versions<Draft['seen']>): Draft['seen'] {
   const questions = Object.keys({ ...all.theirs, ...all.mine });

@@ -1,5 +1,4 @@
 import type { Sentence } from '../../../engine/kernel/sentence';
-import { studyLimits } from '../../../engine/questions/limits';
 import { isEnsembleHtml } from '../../../engine/sharing/one-file/html-file';
 import { readBlob } from '../../../engine/text/read-blob';
 import { type Answers, type Assignment, answersSchema, mostTasks } from '../model/assignment';
@@ -7,7 +6,6 @@ import { assignmentInHtml } from '../model/assignment-link';
 import { assignmentKey, type Graded } from '../model/desk';
 import { type Grades, gradesOf, type Sitting, tasksIn } from '../model/grades';
 import { type Handout, handoutSchema, type Titled } from '../model/homework';
-import { limitExceededBy } from '../model/pose-task';
 import { joined, type Progress, progressSchema, type Reading, readingOf } from '../model/progress';
 import { readExport } from '../model/read-export';
 import { readData } from '../model/read-json';
@@ -15,6 +13,7 @@ import { hasCodes } from '../model/scan-codes';
 import { isKnown, type Library, nameIn, seenIn, type Task } from '../model/task';
 import { libraryFor } from './library-for';
 import { openCodes } from './open-codes';
+import { admitTasks, excessOf } from './refusal-of';
 import { beginAssignment } from './study-actions';
 import { show, shownClass } from './study-store';
 import type { Study } from './use-study';
@@ -63,6 +62,7 @@ export async function openData(study: Study, files: readonly File[], drafted: Ti
   const homework = values.find((each) => each.format === 'ensemble-homework');
   const codes = values.filter((each) => each.format === 'codes');
   if (sheets.length === 0 && (codes.length > 0 || (homework && isGrading))) {
+    if (homework?.version === 2 && !(await admitTasks(study, homework.tasks))) return;
     store.setState({ notice: null });
     openCodes(store, codes, { given: homework ?? null, drafted });
     return addUnreadable(study, opened);
@@ -91,19 +91,9 @@ export async function openData(study: Study, files: readonly File[], drafted: Ti
   store.setState({ progress, notice: { id: 'study.sheet.loaded', values: { count, lessons }, isError: false } });
 }
 
-/** Begins an assignment from a link or a file, unless it asks for too much work. */
+/** Begins an assignment from a link or a file, unless the page refuses its tasks. */
 export async function openAssignment(study: Study, assignment: Handout): Promise<void> {
-  const goals = assignment.tasks.filter(({ scenario }) => scenario !== undefined);
-  // One goal cannot exceed the limit, because a run has a smaller one.
-  const library = goals.length > 1 ? await libraryFor(study, goals) : undefined;
-  const excess = library && excessOf(goals, library);
-  if (excess) refuse(study, excess);
-  else if (library !== null) beginAssignment(study, assignment);
-}
-
-function excessOf(tasks: readonly Task[], library: Library): Sentence | null {
-  const what = limitExceededBy(tasks, library);
-  return what && { id: 'study.tooMuchWork', values: { what, limit: studyLimits[what] } };
+  if (await admitTasks(study, assignment.tasks)) beginAssignment(study, assignment);
 }
 
 const refuse = ({ store }: Study, problem: Sentence, file = ''): void =>

@@ -1,6 +1,6 @@
 import { codedAnswers } from '../model/coded-answers';
 import type { Exercise } from '../model/exercise';
-import { homeworkId, type Titled, tidyName } from '../model/homework';
+import { homeworkId, homeworkVersion, type Titled, tidyName } from '../model/homework';
 import { writeCode } from '../model/homework-code';
 import { codeOf, isAnswered, itemOf, type Round, taskOf } from '../model/round';
 import { beginAs, judged, record } from './study-actions';
@@ -55,7 +55,8 @@ export function handIn(
     if (!exercise) return item;
     return judged(item, exercise, isAnswered(exercise, item.given) ? item.given : [...item.given, null], now());
   });
-  changeRound(store, key, { ...round, items, assignment: { ...round.assignment, homework: { version: 1, code } } });
+  const homework = { version: homeworkVersion(items), code };
+  changeRound(store, key, { ...round, items, assignment: { ...round.assignment, homework } });
   for (const [i, { result, isLookedUp }] of items.entries()) {
     const source = exercises[i]?.source;
     if (source && result && !isLookedUp) record(store, { ...source, ...result, said: 0 });

@@ -1,4 +1,4 @@
-import { type JSX, useId, useMemo } from 'react';
+import { type JSX, type ReactNode, useId, useMemo } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import { Button } from '../../../ui/controls';
 import { CopyField } from '../../../ui/files/copy-field';
@@ -10,15 +10,15 @@ import { codeOf, type Item } from '../model/round';
 import { answerText } from '../model/sheet';
 import { answerAgain, handIn, homeworkIn } from './homework-actions';
 import { useLibraryFor } from './library-for';
+import { OwnOption, TaskTitle } from './own/own-task';
 import type { RoundProps } from './round-view';
 import { handOver } from './study-actions';
 import { changeRound, showList } from './study-store';
-import { useSay, useSpeech, useStudy } from './use-study';
+import { useSpeech, useStudy } from './use-study';
 
 /** All answers of the student. They can change until the student hands them in. Then the code and the marks appear. */
 export function HomeworkEnd({ name, round }: RoundProps): JSX.Element {
   const t = useWords();
-  const say = useSay();
   const study = useStudy();
   const leadId = useId();
   const { items } = round;
@@ -49,7 +49,7 @@ export function HomeworkEnd({ name, round }: RoundProps): JSX.Element {
       <ol className="study-tasks">
         {items.map((item, i) => (
           <li key={item.id}>
-            {code !== null && <Sign item={item} />} {say(exercises[i]?.title ?? [])}
+            {code !== null && <Sign item={item} />} {exercises[i] && <TaskTitle exercise={exercises[i]} />}
             <p className="study-how">
               <Mine item={item} exercise={exercises[i] ?? null} />{' '}
               <button type="button" className="text-link" data-testid="study-task" onClick={() => open(i)}>
@@ -94,11 +94,18 @@ function Sign({ item }: { readonly item: Item }): JSX.Element {
   );
 }
 
-function Mine({ item, exercise }: { readonly item: Item; readonly exercise: Exercise | null }): string {
+function Mine({ item, exercise }: { readonly item: Item; readonly exercise: Exercise | null }): ReactNode {
   const t = useWords();
   const speech = useSpeech();
   if (exercise === null || (item.given[0] ?? null) === null) return t('study.homework.noAnswer');
   if (exercise.kind === 'goal') return t('study.homework.acted');
+  if (exercise.own)
+    return (
+      <>
+        {t('study.youSaid', { answer: '' })}
+        <OwnOption exercise={exercise} name={item.given[0] ?? null} />
+      </>
+    );
   const answers = exercise.prompts.map((prompt, i) => answerText(prompt, item.given[i] ?? '?', speech));
   return t('study.youSaid', { answer: answers.join(' / ') });
 }

@@ -6,12 +6,14 @@ import { ScreenTitle } from '../../../ui/screen/screen-title';
 import { longestName, tasksFor, tidyName } from '../model/homework';
 import { poseHomework } from '../model/pose-task';
 import { codeOf, type Item } from '../model/round';
+import { isOwn, isSameForAll } from '../model/task';
 import { Answered, Decided } from './answered';
 import { ExerciseView } from './exercise-view';
 import { LateFigure } from './figure/late-figure';
 import { answerHomework, atNextOpen, beginHomework, homeworkIn } from './homework-actions';
 import { HomeworkEnd } from './homework-end';
 import { useLibraryFor } from './library-for';
+import { OwnTask } from './own/own-task';
 import { RoundLine, type RoundProps } from './round-view';
 import { changeRound } from './study-store';
 import { useStudy } from './use-study';
@@ -30,7 +32,8 @@ export function HomeworkView({ name, round }: RoundProps): JSX.Element {
 function Start({ name, round }: RoundProps): JSX.Element {
   const t = useWords();
   const { store } = useStudy();
-  const { assignment } = round;
+  const { assignment, items } = round;
+  const hasNumbers = !items.every(isSameForAll);
   const { length } = tidyName(assignment?.student ?? '');
   const problem = length === 0 || length > longestName ? t('study.homework.badName', { most: longestName }) : '';
   return (
@@ -42,7 +45,7 @@ function Start({ name, round }: RoundProps): JSX.Element {
       }}
     >
       <ScreenTitle>{assignment?.title || t('study.homework.untitled')}</ScreenTitle>
-      <p className="study-lead">{t('study.homework.about', { count: round.items.length })}</p>
+      <p className="study-lead">{t('study.homework.about', { count: items.length, hasNumbers })}</p>
       <Field label={t('study.homework.student')}>
         <Input
           ref={(field) => field?.setCustomValidity(problem)}
@@ -53,7 +56,8 @@ function Start({ name, round }: RoundProps): JSX.Element {
           }
         />
       </Field>
-      <p className="study-how">{t('study.homework.nameCounts')}</p>
+      <p className="study-how">{t('study.homework.nameCounts', { hasNumbers })}</p>
+      {items.some(isOwn) && <p className="study-how">{t('study.homework.same')}</p>}
       <p className="study-how">{t('study.homework.noExam')}</p>
       <div className="study-onward">
         <Button kind="primary" type="submit" data-testid="study-begin">
@@ -98,6 +102,7 @@ function TaskView({ name, round, item }: RoundProps & { readonly item: Item }): 
     );
   const exercise = posed.value;
   const figure = exercise.figure && <LateFigure exercise={exercise} />;
+  const answer = (text: string | null): void => answerHomework(store, name, exercise, text);
   const save = (moves: string[]): void =>
     changeRound(store, name, { ...round, items: items.with(position, { ...item, moves }) });
   return (
@@ -105,14 +110,18 @@ function TaskView({ name, round, item }: RoundProps & { readonly item: Item }): 
       <RoundLine exercise={exercise}>
         <span>{t('study.position', { number: position + 1, all: items.length })}</span>
       </RoundLine>
-      {!isHandedIn ? (
+      {exercise.own && (isHandedIn || given.length === 0) ? (
+        <OwnTask exercise={exercise} own={exercise.own} mine={given[0] ?? null} isHandedIn={isHandedIn} answer={answer}>
+          {onward}
+        </OwnTask>
+      ) : !isHandedIn ? (
         <ExerciseView
           exercise={exercise}
           given={given}
           moves={{ saved: item.moves ?? [], save }}
           isAssigned
           isHomework
-          answer={(text) => answerHomework(store, name, exercise, text)}
+          answer={answer}
         >
           {onward}
         </ExerciseView>

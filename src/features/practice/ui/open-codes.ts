@@ -2,12 +2,14 @@ import type { Sentence } from '../../../engine/kernel/sentence';
 import { assignmentInLink, linkKey } from '../model/assignment-link';
 import { homeworkKey } from '../model/desk';
 import { findCodes } from '../model/find-codes';
-import { homeworkId, type Titled } from '../model/homework';
+import { homeworkId, homeworkVersion, type Titled } from '../model/homework';
 import { readCode } from '../model/homework-code';
 import { joinSubmissions } from '../model/join-submissions';
 import { folderOf, type Submission } from '../model/submission';
 import { homeworkIn } from './homework-actions';
+import { admitTasks } from './refusal-of';
 import { type StudyStore, show, shownClass } from './study-store';
+import type { Study } from './use-study';
 
 /** The rows of one file. `file` is empty if the teacher has pasted them. */
 export interface CodeFile {
@@ -24,18 +26,20 @@ export function changeCodes(
   const key = homeworkKey({ title, tasks });
   store.setState(({ classes }) => {
     const earlier = classes[key] ?? { title, tasks, sheets: [], skipped: [] };
-    const homework = { version: 1 as const, codes: change(earlier.homework?.codes ?? []) };
+    const homework = { version: homeworkVersion(tasks), codes: change(earlier.homework?.codes ?? []) };
     return { classes: { ...classes, [key]: { ...earlier, homework } } };
   });
 }
 
 /** Grades the pasted text, which can contain the link of its homework. The text stays in its field unless that succeeds. */
-export async function openPasted(store: StudyStore, drafted: Titled | null): Promise<void> {
+export async function openPasted(study: Study, drafted: Titled | null): Promise<void> {
+  const { store } = study;
   const { pasted = '' } = store.getState().draft;
   const link = pasted.split(/\s/).find((word) => word.includes(linkKey)) ?? '';
   const read = link === '' ? null : await assignmentInLink(/#study=[\w-]*/.exec(link)?.[0] ?? '');
   if (read?.ok === false) return refuse(store, read.problem);
   if (read?.value.format === 'ensemble-assignment') return refuse(store, { id: 'study.code.noHomework', values: {} });
+  if (read?.value.version === 2 && !(await admitTasks(study, read.value.tasks))) return;
   const files = [{ file: '', rows: findCodes(pasted.replace(link, ''), '') }];
   if (openCodes(store, files, { given: read?.value ?? null, drafted }))
     store.setState(({ draft }) => ({ draft: { ...draft, pasted: '' } }));

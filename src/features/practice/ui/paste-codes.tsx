@@ -16,14 +16,14 @@ interface PasteProps {
 
 export function PasteCodes({ drafted, children }: PasteProps): JSX.Element {
   const t = useWords();
-  const { store } = useStudy();
+  const study = useStudy();
   const draft = useStudyState((state) => state.draft);
   return (
     <form
       className="study-paste"
       onSubmit={(event) => {
         event.preventDefault();
-        void openPasted(store, drafted);
+        void openPasted(study, drafted);
       }}
     >
       <Field label={t('study.code.paste')}>
@@ -35,7 +35,7 @@ export function PasteCodes({ drafted, children }: PasteProps): JSX.Element {
           required
           {...verbatim}
           value={draft.pasted ?? ''}
-          onChange={({ target }) => store.setState({ draft: { ...draft, pasted: target.value } })}
+          onChange={({ target }) => study.store.setState({ draft: { ...draft, pasted: target.value } })}
         />
       </Field>
       <p className="study-grades">

@@ -12,6 +12,7 @@ import { toldRun } from '../../../state/player/story/told-run';
 import { PrintedBand } from '../../../ui/band/printed-band';
 import { views } from '../../../ui/band/views';
 import { JudgedHistory } from '../../../ui/history/judged-history';
+import { notFetched } from '../../../ui/hooks/failed-downloads';
 import { usePrint } from '../../../ui/hooks/use-print';
 import { lateData } from '../../../ui/late/late';
 import { PrintedStage } from '../../../ui/page/printed-stage';
@@ -23,7 +24,8 @@ import { fitsOnPaper, keyOf, sheetItem } from '../model/sheet';
 import { inFlightIn } from '../model/situation';
 import { ExerciseFigure } from './figure/exercise-figure';
 import { useLibraryFor } from './library-for';
-import { useSpeech } from './use-study';
+import type { PrintedStops } from './own/ports';
+import { useSpeech, useStudy } from './use-study';
 
 /** Opens the print dialog of the browser with the questions, and their answers on a page of their own. */
 export function PrintedSheet({ assignment, done }: { readonly assignment: Assignment; done(): void }): JSX.Element {
@@ -35,30 +37,42 @@ export function PrintedSheet({ assignment, done }: { readonly assignment: Assign
       return tried.ok && fitsOnPaper(tried.value) ? tried.value : [];
     }),
   );
+  const { lateStopViews } = useStudy();
+  const [own] = useState(() => {
+    const votes = posed.flatMap((exercise) => exercise.own ?? []);
+    if (votes.length === 0) return null;
+    return lateStopViews()
+      .then(({ loadPrinted }) => loadPrinted(votes))
+      .catch((error: unknown) => Promise.reject(notFetched(error)));
+  });
   return (
     <Suspense>
-      <Pages title={assignment.title} posed={posed} done={done} />
+      <Pages title={assignment.title} own={own} posed={posed.filter((exercise) => !exercise.own)} done={done} />
     </Suspense>
   );
 }
 
 interface PagesProps extends Pick<Assignment, 'title'> {
+  /** The teacher's own tasks come first, as in the form. */
+  readonly own: Promise<PrintedStops> | null;
   readonly posed: readonly Exercise[];
   done(): void;
 }
 
-function Pages({ title, posed, done }: PagesProps): JSX.Element {
+function Pages({ title, own, posed, done }: PagesProps): JSX.Element {
   const t = useWords();
   const speech = useSpeech();
   const exercises = posed.map((exercise) => ({ exercise, ...sheetItem(exercise, speech) }));
+  const { questions, answers = [] } = (own && use(own)) ?? {};
   usePrint(done);
   return createPortal(
     <div className="study-printed" data-testid="study-printed">
       <h1>{title || t('study.sheet.questions')}</h1>
       <p>{t('study.assignment.student')} ____________________</p>
+      {questions}
       {exercises.map(({ exercise, id, question, options }, i) => (
         <section key={id}>
-          <h2>{`${i + 1}. ${historyIn(exercise.prompts[0]) !== null ? t('study.sheet.history') : protocolNameIn(exercise.entry, exercise.whole, t).name}`}</h2>
+          <h2>{`${answers.length + i + 1}. ${historyIn(exercise.prompts[0]) !== null ? t('study.sheet.history') : protocolNameIn(exercise.entry, exercise.whole, t).name}`}</h2>
           <Picture exercise={exercise} />
           <p>
             {question} {worded(inFlightIn(exercise.entry, exercise.prompts[0].past), speech.language, speech.words)}
@@ -76,6 +90,7 @@ function Pages({ title, posed, done }: PagesProps): JSX.Element {
       ))}
       <h1>{t('study.sheet.answers')}</h1>
       <ol>
+        {answers}
         {exercises.map((item) => (
           <li key={item.id}>
             <strong>{keyOf(item, item.exercise)}</strong> — {item.because}

@@ -165,12 +165,13 @@ interface RoundLineProps {
   readonly children: ReactNode;
 }
 
-export function RoundLine({ exercise: { entry, prompts }, right, children }: RoundLineProps): JSX.Element {
+export function RoundLine({ exercise: { entry, prompts, own }, right, children }: RoundLineProps): JSX.Element {
   const t = useWords();
+  const hasHistory = (own?.stop.history ?? historyIn(prompts[0])) !== null;
   const { name, variant } =
-    historyIn(prompts[0]) === null
-      ? protocolNameIn(entry, prompts[0].past, t)
-      : { name: t('study.sheet.history'), variant: '' };
+    hasHistory || own?.stop.hasNoRun
+      ? { name: t(hasHistory ? 'study.sheet.history' : 'study.homework.untitled'), variant: '' }
+      : protocolNameIn(entry, prompts[0].past, t);
   return (
     <div className="study-line">
       <strong>

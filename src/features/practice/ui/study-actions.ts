@@ -9,7 +9,7 @@ import { isStartByHand } from '../../../state/page/open-and-play';
 import { showAlone } from '../../../state/page/show-alone';
 import { asideKey, asideOf, assignmentKey, homeworkKey, keyWithoutNumber } from '../model/desk';
 import type { Exercise } from '../model/exercise';
-import type { Handout } from '../model/homework';
+import { type Handout, homeworkVersion } from '../model/homework';
 import { liveExercise } from '../model/live';
 import { withOtherNumbers } from '../model/other-numbers';
 import { poseTask } from '../model/pose-task';
@@ -87,7 +87,9 @@ export function beginAssignment({ store }: Study, { format, title, tasks }: Hand
 }
 
 const newRound = (title: string, tasks: readonly Task[], isHomework: boolean): Round => ({
-  assignment: isHomework ? { title, student: '', homework: { version: 1, code: null } } : { title, student: '' },
+  assignment: isHomework
+    ? { title, student: '', homework: { version: homeworkVersion(tasks), code: null } }
+    : { title, student: '' },
   items: tasks.map(itemOf),
   position: -1,
 });

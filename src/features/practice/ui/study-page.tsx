@@ -31,7 +31,11 @@ export function StudyPage({ study, children }: { readonly study: Study; readonly
   useKeys('screen', ({ key: pressed, target, repeat }) => {
     // After an answer, the headline has the focus.
     if (pressed !== 'Enter' || repeat || !(target instanceof Element && target.matches('body, h1'))) return false;
-    document.querySelector<HTMLElement>('.study-band .study-onward .primary, .study-card .primary')?.click();
+    document
+      .querySelector<HTMLElement>(
+        '.study-band .study-onward .primary, .study-card .primary, .homework-stop .study-onward .primary',
+      )
+      ?.click();
     return true;
   });
   return (

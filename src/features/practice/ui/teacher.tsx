@@ -1,4 +1,4 @@
-import { type JSX, useCallback, useEffect, useMemo, useState } from 'react';
+import { type JSX, Suspense, use, useCallback, useEffect, useMemo, useState } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import { revisionOf } from '../../../engine/kernel/revision';
 import { rewind } from '../../../engine/kernel/run';
@@ -8,6 +8,7 @@ import { exactLines } from '../../../engine/runs/exact-lines';
 import { frontMatterText } from '../../../engine/runs/front-matter-text';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { problemText } from '../../../engine/scenario/transcript';
+import { limits } from '../../../engine/sharing/limits';
 import { currentState } from '../../../state/page/current-run';
 import type { PlayerState } from '../../../state/player/contract';
 import { Button, Check, Field, Input, Notice, TextArea, verbatim } from '../../../ui/controls';
@@ -24,11 +25,13 @@ import { handoutFile } from '../model/handout-file';
 import { homeworkOf } from '../model/homework';
 import { poseGoal, poseTask } from '../model/pose-task';
 import { fitsOnPaper } from '../model/sheet';
-import { seenToday, type Task, taskFor } from '../model/task';
+import { isOwn, isSameForAll, seenToday, type Task, taskFor } from '../model/task';
 import { AsAsked } from './class-report';
 import { useLibraryFor } from './library-for';
 import { changeCodes } from './open-codes';
 import { OpenFiles } from './open-files';
+import { LectureChoice } from './own/lecture-choice';
+import { OwnNotices } from './own/own-notices';
 import { PasteCodes } from './paste-codes';
 import { PrintedSheet } from './printed-sheet';
 import { KindTag } from './question-sheet';
@@ -38,26 +41,36 @@ import { beginAssignment } from './study-actions';
 import { show } from './study-store';
 import { useSay, useStudy, useStudyState } from './use-study';
 
-/** Makes an assignment from shipped questions and a goal in the current run: as a link, a file, or on paper. */
+/** Makes an assignment from votes of lectures, shipped questions and a goal in the current run: as a link, a file, or on paper. */
 export function Teacher(): JSX.Element {
   const t = useWords();
   const study = useStudy();
+  const loading = study.lateLectures();
   const draft = useStudyState((state) => state.draft);
   const classes = useStudyState((state) => state.classes);
   const change = (changes: Partial<Draft>): void => study.store.setState({ draft: { ...draft, ...changes } });
   const scenario = draft.goal === '' && draft.hidden === '' ? null : goalScenario(currentState(study.main), draft);
   // If the page waited for the reader only at the first letter of a goal, the field would lose the focus.
   const library = useLibraryFor([{ id: 'goal', scenario: '' }]);
+  const lectures = use(loading);
   const goal = useMemo(() => (scenario === null ? null : poseGoal(scenario, library, '')), [scenario, library]);
-  const own: readonly Task[] = goal?.ok && scenario !== null ? [{ id: 'goal', scenario }] : [];
+  const goals: readonly Task[] = goal?.ok && scenario !== null ? [{ id: 'goal', scenario }] : [];
   const shipped = draft.questions.map((question) => taskFor({ question, seed: draft.seed, ...draft.seen?.[question] }));
-  const tasks = [...shipped, ...own];
   const isHomework = draft.isHomework === true;
+  const votes = draft.own ?? [];
+  const tasks = [...(isHomework ? votes.map(({ task }) => task) : []), ...shipped, ...goals];
   const drafted = isHomework && tasks.length > 0 ? { title: draft.title, tasks } : null;
   const today = (questions: readonly string[]): Draft['seen'] =>
     Object.fromEntries(questions.map((id) => [id, seenToday(study.questions, id)]));
   const choose = (questions: string[]): void =>
     change({ questions, seen: { ...draft.seen, ...today(questions.filter((id) => !draft.questions.includes(id))) } });
+  const handout = tasks.length > 0 && (
+    <Handout
+      assignment={{ format: 'ensemble-assignment', title: draft.title, tasks }}
+      isHomework={isHomework}
+      mix={() => change({ seed: study.seed(), seen: today(draft.questions) })}
+    />
+  );
   return (
     <div className="study-paper study-teacher">
       <ScreenTitle>{t('study.teacher.title')}</ScreenTitle>
@@ -80,12 +93,24 @@ export function Teacher(): JSX.Element {
           </button>
         ))}
       </PasteCodes>
-      <Choice chosen={draft.questions} choose={choose} />
+      <div className="study-choice">
+        <LectureChoice
+          lectures={lectures}
+          ticked={votes}
+          tick={(own) => change({ own, isHomework: isHomework || own.length > votes.length })}
+        />
+        <Choice chosen={draft.questions} choose={choose} />
+      </div>
       <div>
         <Field label={t('study.teacher.name')}>
           <Input value={draft.title} onChange={({ target }) => change({ title: target.value })} />
         </Field>
         <Kinds isHomework={isHomework} choose={(is) => change({ isHomework: is })} />
+        {!isHomework && votes.length > 0 && (
+          <Notice tone="warning" role="alert">
+            {t('votes.notInExercise')}
+          </Notice>
+        )}
         <details open={scenario !== null || undefined}>
           <summary>{t('study.teacher.goal')}</summary>
           <p className="study-how">{t('study.teacher.goalAbout', { title: currentState(study.main).title })}</p>
@@ -107,13 +132,16 @@ export function Teacher(): JSX.Element {
           </Field>
           {goal?.ok === false && <Notice tone="error">{problemText(goal.problem, t)}</Notice>}
         </details>
-        {tasks.length > 0 && (
-          <Handout
-            assignment={{ format: 'ensemble-assignment', title: draft.title, tasks }}
-            isHomework={isHomework}
-            mix={() => change({ seed: study.seed(), seen: today(draft.questions) })}
-          />
-        )}
+        {tasks.length > 0 && <h2>{t('study.teacher.count', { count: tasks.length })}</h2>}
+        <Suspense>
+          {drafted && votes.length > 0 ? (
+            <OwnNotices homework={homeworkOf(drafted)} ticked={votes}>
+              {handout}
+            </OwnNotices>
+          ) : (
+            handout
+          )}
+        </Suspense>
       </div>
     </div>
   );
@@ -168,7 +196,7 @@ function Choice({ chosen, choose }: ChoiceProps): JSX.Element {
   const { questions, lessons } = useStudy();
   const lessonName = useLessonName();
   return (
-    <div className="study-choice">
+    <div>
       {byLesson('question', questions, lessons).map(({ lesson, members: own }) => {
         const count = own.filter(({ id }) => chosen.includes(id)).length;
         return (
@@ -208,7 +236,10 @@ function Handout({ assignment, isHomework, mix }: HandoutProps): JSX.Element {
     if (isHomework) changeCodes(study.store, assignment, (codes) => codes);
   };
   const chosen = useStudyState(({ draft }) => draft.questions);
-  const onPaper = study.questions.filter((each) => chosen.includes(each.id) && fitsOnPaper(each)).length;
+  const hasNumbers = !assignment.tasks.every(isSameForAll);
+  const onPaper =
+    assignment.tasks.filter(isOwn).length +
+    study.questions.filter((each) => chosen.includes(each.id) && fitsOnPaper(each)).length;
   const base = useLinkBase();
   const [link, setLink] = useState<string | null>(null);
   const [isPrinting, setPrinting] = useState(false);
@@ -228,13 +259,15 @@ function Handout({ assignment, isHomework, mix }: HandoutProps): JSX.Element {
       remember();
       saveData(isHomework ? 'homework' : 'assignment', handout, assignment.title);
     },
-    mix,
+    ...(hasNumbers && { mix }),
   };
   return (
     <>
-      <h2>{t('study.teacher.count', { count: assignment.tasks.length })}</h2>
       <FileOffer prepare={prepare} onSave={remember} />
       {link && <CopyField key={link} id="assignment" label={t('study.teacher.link')} text={link} onTake={remember} />}
+      {link && link.length > limits.comfortableLink && (
+        <Notice tone="warning">{t('votes.longLink', { count: link.length })}</Notice>
+      )}
       {isHomework && <p className="study-how">{t('study.homework.noExam')}</p>}
       <LinkNote link={base} />
       <div className="study-tools">
@@ -245,7 +278,7 @@ function Handout({ assignment, isHomework, mix }: HandoutProps): JSX.Element {
         ))}
       </div>
       {onPaper < assignment.tasks.length && <p className="study-how">{t('study.teacher.noPaper')}</p>}
-      {isHomework && <p className="study-how">{t('study.teacher.example')}</p>}
+      {isHomework && hasNumbers && <p className="study-how">{t('study.teacher.example')}</p>}
       <ol className="study-tasks">
         {assignment.tasks.map((task) => (
           <Preview key={task.id} {...task} />
@@ -257,11 +290,9 @@ function Handout({ assignment, isHomework, mix }: HandoutProps): JSX.Element {
 }
 
 /** A task as the students will get it. */
-function Preview({ id, scenario, edition, revision }: Task): JSX.Element {
-  const library = useLibraryFor([{ id, scenario, edition }]);
-  const posed = useMemo(
-    () => poseTask({ id, scenario, edition, revision }, library, ''),
-    [id, scenario, edition, revision, library],
-  );
+function Preview(task: Task): JSX.Element {
+  const library = useLibraryFor([task]);
+  const text = JSON.stringify(task);
+  const posed = useMemo(() => poseTask(JSON.parse(text), library, ''), [text, library]);
   return <li>{posed.ok && <AsAsked exercise={posed.value} />}</li>;
 }

@@ -11,6 +11,7 @@ import type { QuestionArchive } from '../model/question-archive';
 import { keyPointsIn, type Syllabus } from '../model/subjects';
 import type { Library } from '../model/task';
 import type { BuiltFigures } from './figure/built-figure';
+import type { Lectures, StopViews } from './own/ports';
 import type { StudyState, StudyStore } from './study-store';
 
 /** What the study mode needs from the app. */
@@ -25,6 +26,9 @@ export interface Study extends Library, Syllabus {
   /** Loads the earlier editions of the questions. `lateArchive` is for views: see `lateData`. */
   loadArchive(): Promise<QuestionArchive>;
   lateArchive(): Promise<QuestionArchive>;
+  /** For a teacher's own tasks. See `lateData`. */
+  lateLectures(): Promise<Lectures>;
+  lateStopViews(): Promise<StopViews>;
   /** The wall time, and a new seed. */
   now(): number;
   seed(): number;

@@ -24,21 +24,31 @@ export async function loadHandout(
   options: Parameters<typeof loadStretches>[1],
 ): Promise<ComponentType<Pick<PrintedLessonProps, 'pages' | 'done'>>> {
   const plan = planHandout(lesson.stops, hasAnswers);
-  const [stretches, History] = await Promise.all([
-    loadStretches(plan, options),
-    loadHistory(lesson),
-    loadMaterial(lesson),
-  ]);
-  return (props) => <PrintedLesson lesson={lesson} plan={plan} stretches={stretches} History={History} {...props} />;
+  const parts = await loadPrintedParts(lesson.stops, plan, options);
+  return (props) => <PrintedLesson lesson={lesson} plan={plan} {...parts} {...props} />;
 }
 
-const loadHistory = async ({ stops }: PerformedLesson): Promise<typeof JudgedHistory | null> =>
+/** What `PrintedStop` needs for the stops of a plan. */
+export async function loadPrintedParts(
+  stops: PerformedLesson['stops'],
+  plan: HandoutPlan,
+  options: Parameters<typeof loadStretches>[1],
+): Promise<Pick<PrintedLessonProps, 'stretches' | 'History'>> {
+  const [stretches, History] = await Promise.all([
+    loadStretches(plan, options),
+    loadHistory(stops),
+    loadMaterial(stops),
+  ]);
+  return { stretches, History };
+}
+
+const loadHistory = async (stops: PerformedLesson['stops']): Promise<typeof JudgedHistory | null> =>
   stops.some(({ history }) => history !== undefined)
     ? (await import('../../../../ui/history/judged-history')).JudgedHistory
     : null;
 
 /** The print dialog waits for no formula and no picture. */
-function loadMaterial({ stops }: PerformedLesson): Promise<unknown> {
+function loadMaterial(stops: PerformedLesson['stops']): Promise<unknown> {
   const phrases = stops.flatMap(phrasesOfStop);
   const pictures = phrases.map(({ source = '' }) => source).filter(isEmbedded);
   return Promise.all([
@@ -80,7 +90,7 @@ interface PrintedStopProps extends Pick<PrintedLessonProps, 'History' | 'pages' 
   readonly planned: PlannedStop;
 }
 
-function PrintedStop({ planned, pages, stretches, History }: PrintedStopProps): JSX.Element {
+export function PrintedStop({ planned, pages, stretches, History }: PrintedStopProps): JSX.Element {
   const { stop, index, isRevealed, startsPage } = planned;
   const [first, second] = planned.stretches.map((each) => stretches.get(each));
   const t = useWords();

@@ -1,0 +1,23 @@
+import { HomeworkStop } from '../features/course/ui/homework/homework-stop';
+import { OwnText } from '../features/course/ui/homework/own-text';
+import { CourseContext } from '../features/course/ui/use-course';
+import type { StopViews } from '../features/practice/ui/own/ports';
+import type { PageStore } from '../state/page/contract';
+import { courseOf } from './course';
+
+/** The views of the course that draw a teacher's own tasks. */
+export function stopViewsOver(main: PageStore): StopViews {
+  const course = courseOf(main);
+  return {
+    Stop: (props) => (
+      <CourseContext value={course}>
+        <HomeworkStop {...props} />
+      </CourseContext>
+    ),
+    Text: OwnText,
+    loadPrinted: async (stops) => {
+      const { loadPrintedStops } = await import('../features/course/ui/homework/printed-stops');
+      return loadPrintedStops(stops, { language: main.getState().language, clock: course.clock });
+    },
+  };
+}

@@ -1,0 +1,40 @@
+import { textOf } from '../../../../engine/lessons/lesson-text';
+import type { Shown } from '../../../../state/page/study-player';
+import type { OwnVote } from '../../../practice/model/exercise';
+import type { PrintedStops } from '../../../practice/ui/own/ports';
+import { planHandout } from '../lesson/handout-plan';
+import { loadPrintedParts, PrintedStop } from '../lesson/printed-lesson';
+import { Prose } from '../lesson/prose';
+import { OwnProse, OwnText } from './own-text';
+
+/** A teacher's own tasks as the handout of their lecture would ask them, and their answers. */
+export async function loadPrintedStops(
+  all: readonly OwnVote[],
+  manner: Pick<Shown, 'language' | 'clock'>,
+): Promise<PrintedStops> {
+  const stops = all.map(({ stop }) => stop);
+  const plan = planHandout(stops, false);
+  const parts = await loadPrintedParts(stops, plan, manner);
+  const tasks = plan.questions.map((planned) => ({ planned, own: all[planned.index] as OwnVote }));
+  return {
+    questions: (
+      <div className="lesson-printed">
+        {tasks.map(({ planned, own }) => (
+          <OwnProse key={planned.index} own={own}>
+            <PrintedStop planned={planned} pages={new Map()} {...parts} />
+          </OwnProse>
+        ))}
+      </div>
+    ),
+    answers: tasks.map(({ planned, own }) => (
+      <li key={planned.index}>
+        <strong>
+          <OwnText own={own} option={own.stop.answer ?? 0} />
+        </strong>
+        <OwnProse own={own}>
+          <Prose blocks={textOf(own.stop, manner.language).afterwards} />
+        </OwnProse>
+      </li>
+    )),
+  };
+}
