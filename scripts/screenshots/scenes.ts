@@ -127,6 +127,16 @@ export const scenes: Readonly<Record<string, Scene>> = {
     await page.getByLabel('How does ZooKeeper elect a leader?').first().check();
     await page.getByTestId('share-assignment').waitFor();
   },
+  async 'own-homework'(page) {
+    await page.goto('/#teach');
+    await page.getByTestId('lecture-lessons').selectOption('figure-8');
+    await page.getByTestId('lecture-homework').click();
+    await page.getByTestId('study-vote').first().check();
+    await page.getByTestId('study-try').click();
+    await page.getByTestId('study-student').fill('Ann Lee');
+    await page.getByTestId('study-begin').click();
+    await page.getByTestId('logs').waitFor();
+  },
   async history(page) {
     await page.goto('/#history');
     await page.getByTestId('history-answer').waitFor();
