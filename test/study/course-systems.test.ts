@@ -132,6 +132,11 @@ describe('Moodle’s zip', () => {
     expect((await readExport(zipSync(unzipSync(book), { level: 0 }), 'a')).value).toMatchObject([{ file: 'a' }]);
   });
 
+  it('must be taken out of another zip', async () => {
+    const { problem } = await readExport(zipSync({ 'week.zip': zip(`Ann=${ann}`) }, { level: 0 }), '');
+    expect(words(problem)).toContain('unpack it first');
+  });
+
   const stored = (size) => Buffer.from(zipSync({ A_1_assignsubmission_file_a: Buffer.alloc(size, 'a') }, { level: 0 }));
 
   it('is refused if it is incomplete or unpacks to too much', async () => {

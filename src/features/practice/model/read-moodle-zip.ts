@@ -1,4 +1,5 @@
 import { strFromU8, unzipSync } from 'fflate';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import { isEnsembleHtml } from '../../../engine/sharing/one-file/html-file';
 import { decodeText } from '../../../engine/text/decode-text';
 import { decodeZipNames } from './decode-zip-names';
@@ -21,11 +22,12 @@ const longestName = 255;
 const macMetadata = /(?:^|[/\\])(?:__MACOSX[/\\]|\._)/;
 const binaryFile = /\.(?:pdf|docx?|odt|pptx?|xlsx?|zip|png|jpe?g|gif|bmp|heic|webp|mp[34]|mov)$/i;
 
-const damaged: ReadData<never> = { ok: false, problem: { id: 'study.code.badZip', values: {} } };
-const tooLarge = (what: 'bytes' | 'characters'): ReadData<never> => ({
+const refuse = (id: string, values: Sentence['values'] = {}): ReadData<never> => ({
   ok: false,
-  problem: { id: 'study.code.largeZip', values: { what, limit: unpackedLimits[what] } },
+  problem: { id, values },
 });
+const tooLarge = (what: 'bytes' | 'characters'): ReadData<never> =>
+  refuse('study.code.largeZip', { what, limit: unpackedLimits[what] });
 
 /** A row for each code, and one for each student without a code. A line is the position of the student. A zip without any code has no rows. */
 export function readMoodleZip(zip: Uint8Array, file: string): ReadData<readonly Submission[]> {
@@ -36,6 +38,8 @@ export function readMoodleZip(zip: Uint8Array, file: string): ReadData<readonly 
   const submitted = byStudent(read.value).flatMap(({ who, files }, i) =>
     codesIn(files).map((code) => ({ file, line: i + 1, code, beside: who.name, who })),
   );
+  // Moodle's zip is inside this one.
+  if (submitted.length === 0) return refuse('study.code.badWorkbook');
   // The teacher can have added late codes to the folder.
   const added = read.value.filter(({ path, text }) => submitterOf(path) === null && hasCodes(text));
   const rows = [...submitted, ...added.flatMap(({ path, text }) => findCodes(text, `${file} [${path}]`))];
@@ -94,7 +98,7 @@ function unpack(zip: Uint8Array): ReadData<readonly ZippedFile[]> {
     const pathOf = (name: string): string => (decoded.get(name) ?? name).normalize();
     return { ok: true, value: [...names].map((name) => ({ path: pathOf(name), text: textOf(contents[name]) })) };
   } catch {
-    return damaged;
+    return refuse('study.code.badZip');
   }
 }
 

@@ -6,7 +6,7 @@ export const looksLikeId = (text: string): boolean => /^(?=.*[\d@])[!-~]+$|^[a-z
 /** The ID in what a student has typed, as in "Ann Lee 2026001". Unless there is exactly one, it is the whole text. */
 export function typedIdIn(typed: string): string {
   const words = halfWidth(typed).match(/[a-z\d](?:[\w.+/@'-]*[a-z\d])?/gi) ?? [];
-  const [id, other] = words.filter((word) => /\d{3}|@/.test(word));
-  const hasOtherNumber = words.some((word) => word !== id && /\d/.test(word));
-  return id === undefined || other !== undefined || hasOtherNumber ? typed.trim() : id;
+  const id = words.find((word) => /\d{3}|@/.test(word));
+  const hasOther = words.some((word) => word !== id && /[\d@]/.test(word));
+  return id === undefined || hasOther ? typed.trim() : id;
 }

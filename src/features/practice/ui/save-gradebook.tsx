@@ -25,7 +25,7 @@ export function SaveGradebook({ graded, isBusy }: SaveGradebookProps): JSX.Eleme
   const gradebook = isBusy ? null : gradebookOf(graded, speech, { format, maximum: maximum ?? undefined });
   const clearsGrades = format === 'gradebook' && gradebook?.table.some((row) => row.at(-1) === '');
   return (
-    <div className="labelled" data-testid="study-gradebook">
+    <div className="study-tools" data-testid="study-gradebook">
       <div className="field-row">
         <Field label={t('study.gradebook.system')} isInline>
           <Select
