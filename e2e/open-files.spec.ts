@@ -1,6 +1,8 @@
 import { readFileSync } from 'node:fs';
+import { gradebookOn } from '../scripts/release/page';
 import { writeHtmlFile } from '../src/engine/sharing/one-file/html-file';
 import { linkTo } from '../src/features/practice/model/assignment-link';
+import { moodleZipOf } from '../test/study/moodle-zip';
 import { notice, openPage, pressInHeader, server } from './ensemble-page';
 import { expect, test } from './test';
 
@@ -74,4 +76,25 @@ test('an error shows on top of every kind of screen, which stays', async ({ page
   }
   await page.getByTestId('lesson-present').click();
   await refuse('slide-number');
+});
+
+test('a zip from Moodle becomes a gradebook, whose settings survive a reload', async ({ page }) => {
+  const zip = moodleZipOf([
+    ['Ann Lee', readFileSync(released('goal-code.txt'), 'utf8')],
+    ['Cy', 'Sorry'],
+  ]);
+  await drop(page, 'week.zip', zip);
+  await slowly(page.getByTestId('study-notice')).toContainText('does not know the homework');
+  await drop(page, 'goal-homework.json');
+  await slowly(page.getByTestId('study-graded')).toBeVisible();
+  await page.getByTestId('study-open').setInputFiles({ name: 'week.zip', mimeType: '', buffer: Buffer.from(zip) });
+  await slowly(page.getByTestId('study-gradebook')).toContainText(/no ID for .*Cy \(row 3\).*clears the grade/);
+  await page.getByLabel('Maximum grade').fill('ten');
+  await expect(page.getByTestId('study-save-gradebook')).toBeDisabled();
+  await page.getByLabel('Maximum grade').fill('7,5');
+  expect(await gradebookOn(page)).toMatch(/^\ufeffStudent,Typed ID,.*\r\nAnn Lee,.+,7\.5\r\nCy,,\r\n$/);
+  await page.getByTestId('study-gradebook-format').selectOption('Canvas');
+  await page.reload();
+  await slowly(page.getByTestId('study-rejected')).toContainText('week.zip, Cy_9002: this submission has no code');
+  expect(await gradebookOn(page)).toMatch(/^\ufeffStudent,ID,Section,.*\r\nAnn Lee,,,7\.5\r\n/);
 });

@@ -1,5 +1,7 @@
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Page } from '@playwright/test';
+import { moodleZipOf } from '../../test/study/moodle-zip';
 import { recorderIn } from './make-calls';
 import { homeworkFiles } from './make-homework';
 import { classFiles, openTeacher } from './make-study';
@@ -21,23 +23,35 @@ const rosters: Readonly<Record<string, readonly string[]>> = {
 export async function makeGradebooks(
   visit: Visit,
   folder: string,
-): Promise<{ readonly calls: readonly Call[]; readonly stored: StudySample }> {
+): Promise<{ readonly calls: readonly Call[]; readonly stored: readonly StudySample[] }> {
   const { calls, call, save } = recorderIn(folder);
   const [homework, codeFile] = homeworkFiles;
   const codes = ['', ...(readFileSync(join(folder, codeFile), 'utf8').match(/ENSHW\S+/g) ?? [])];
   const exported = Object.entries(rosters).map(([name, rows]) =>
     save(name, rows.map((row, i) => `${row}${codes[i]}\n`).join('')),
   );
-  for (const files of [...exported.map((file) => [homework, file]), homeworkFiles, classFiles])
-    await call(`grade ${files.join(' ')} --format gradebook`, (text) => ({ text }));
-  const stored = await visit(async (page): Promise<StudySample> => {
-    await openTeacher(page);
-    await page
-      .getByTestId('study-open')
-      .setInputFiles([homework, 'files/moodle.csv'].map((file) => join(folder, file)));
-    await page.getByTestId('study-grades').locator('tbody tr').nth(1).waitFor();
-    const [grades, gradebook] = [await gradeRows(page), await gradebookOn(page)];
-    return { name: 'the columns of an export in the storage', stored: await readStorage(page), grades, gradebook };
-  });
+  const zip = 'files/moodle.zip';
+  writeFileSync(join(folder, zip), moodleZipOf(['Cy Wu', 'Ann Lee', '李雷'].map((name, i) => [name, codes[i] ?? ''])));
+  for (const files of [...[...exported, zip].map((file) => [homework, file]), homeworkFiles, classFiles])
+    for (const options of ['--format gradebook', '--format canvas --maximum 7.25'])
+      await call(`grade ${files.join(' ')} ${options}`, (text) => ({ text }));
+  const store = (name: string, file: string, choose?: (page: Page) => Promise<unknown>): Promise<StudySample> =>
+    visit(async (page) => {
+      await openTeacher(page);
+      await page.getByTestId('study-open').setInputFiles([homework, file].map((each) => join(folder, each)));
+      await page.getByTestId('study-grades').locator('tbody tr').nth(1).waitFor();
+      await choose?.(page);
+      const [grades, gradebook] = [await gradeRows(page), await gradebookOn(page)];
+      return { name, stored: await readStorage(page), grades, gradebook };
+    });
+  const stored = [
+    await store('the columns of an export in the storage', 'files/moodle.csv'),
+    await store('a zip from Moodle and a maximum in the storage', zip, (page) =>
+      page.getByTestId('study-gradebook-maximum').fill('100'),
+    ),
+    await store('the choice of Canvas in the storage', 'files/canvas.csv', (page) =>
+      page.getByTestId('study-gradebook-format').selectOption('canvas'),
+    ),
+  ];
   return { calls, stored };
 }

@@ -65,7 +65,7 @@ export async function writeSamples(folder: string, commit: string): Promise<void
       ...(await makeOwnHomework(visit, folder)),
     ];
     const gradebooks = await makeGradebooks(visit, folder);
-    write('study', [...study, gradebooks.stored]);
+    write('study', [...study, ...gradebooks.stored]);
     write('course', await makeCourse(visit, folder));
     write('screens', [
       ...(await makeScreens(visit, folder)),

@@ -3,9 +3,11 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import * as v from 'valibot';
 import { describe, expect, it } from 'vitest';
 import { contentsOf } from '../../scripts/release/course-contents';
 import { scoresIn } from '../../scripts/release/outputs';
+import { folderOf, submissionSchema } from '../../src/features/practice/model/submission';
 import { answerTo } from '../command-line';
 
 const folder = fileURLToPath(new URL('.', import.meta.url));
@@ -21,6 +23,11 @@ it('a link has its misses', () => {
   expect(contentsOf({ kind: 'misses link', link: misses }, folder)).toMatchObject([
     { question: 'Who leads next? 谁？', chosen: 'S1', right: 'S2', practice: ['who-leads'], at: 1798650000000 },
   ]);
+});
+
+it('a stored row of Moodle’s zip keeps its student', () => {
+  const row = '{"file":"a.zip","line":1,"code":"","beside":"Cy","who":{"name":"Cy","ids":{},"participant":"9001"}}';
+  expect(folderOf(v.parse(submissionSchema, JSON.parse(row)))).toBe('Cy_9001');
 });
 
 describe('the codes for a homework link get their grades', () => {
