@@ -22,8 +22,8 @@ const stops = new Map(
 
 /** The view on a projector of 1280 × 720, in a reader of 1366 × 650, and on a phone of 390 × 844. */
 const rooms = {
-  slide: { width: 1170, height: 477, zoom: 2 },
-  question: { width: 750, height: 477, zoom: 2 },
+  slide: { width: 1170, height: 495, zoom: 2, isProjected: true },
+  question: { width: 750, height: 487, zoom: 2, isProjected: true },
   reader: { width: 585, height: 375, zoom: 1.02 },
   phone: { width: 338, height: 300, zoom: 1 },
 };
@@ -36,7 +36,7 @@ async function pictureOf(id, room, stretch = stretchOf(stops.get(id), true), lan
   const layout = layOut(exchange, { ...columns, showsAll: false, t: createTranslator(language) });
   const span = rowsOfStretch(exchange, layout, stretch, room.height / room.zoom - choicesHeights.mouse);
   const above = choicesHeights.mouse * room.zoom;
-  const zoom = zoomToFit(span, room.height - above, room.zoom);
+  const zoom = zoomToFit(span, room.height - above, room.zoom, room.isProjected);
   return {
     rows: draw(diagramAt(layout, to), span).rows,
     zoom,
@@ -52,7 +52,9 @@ it.each([...stops])('the messages of %s are whole on a slide, in the reader and 
         const { rows, zoom, width, height } = await pictureOf(id, room, stretchOf(stop, isTurned), language);
         const texts = rows.flatMap(({ shapes }) => shapes).filter(({ type }) => type === 'text');
         expect(rows.map(({ type }) => type)).toContain('arrows');
-        expect(texts.filter(({ text, size }) => text.endsWith('…') || size * zoom < 12)).toEqual([]);
+        expect(
+          texts.filter(({ text, size }) => text.endsWith('…') || size * zoom < (room.isProjected ? 22 : 12)),
+        ).toEqual([]);
         expect(width).toBeLessThanOrEqual(room.width);
         expect(height).toBeLessThanOrEqual(room.height);
       }

@@ -8,6 +8,8 @@ export interface ViewFacts {
   readonly height?: 'low' | 'tall';
   /** Its text shrinks with its room, so it gets more: on a phone and in a talk, the place of the cards. */
   readonly isScaled?: boolean;
+  /** It has a row with the names of the processes, which can stand for their cards. */
+  readonly hasNames?: boolean;
   /** Its headings could answer a prediction, so a stop shows it only afterwards. */
   readonly statesRules?: boolean;
   /** It also serves as the slider. A screen without tabs draws it as a part of the stage, below the disks. */
@@ -38,6 +40,7 @@ const rows = {
   messages: {
     key: '6',
     height: 'tall',
+    hasNames: true,
     hasRange: true,
     exportsDiagram: true,
     hasChapterDiagrams: true,

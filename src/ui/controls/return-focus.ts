@@ -10,14 +10,16 @@ export const hasInheritedFocus = (card: Element): boolean => card === heir;
  */
 export function returnsFocus(control: Element | null, opener?: Element): () => void {
   const stage = (opener ?? control)?.closest('.story');
-  const cards = [...(stage?.querySelectorAll<SVGElement>('.card') ?? [])];
-  const card = cards.find((each) => each.getAttribute('aria-pressed') === 'true') ?? cards[0];
+  const cards = (): SVGElement[] => [...(stage?.querySelectorAll<SVGElement>('.card') ?? [])];
+  const name = cards().find((each) => each.getAttribute('aria-pressed') === 'true')?.dataset.process;
   return () => {
     if (!control?.contains(document.querySelector(':focus-visible'))) return;
     // React removes the control after this.
     queueMicrotask(() => {
       if (document.activeElement !== document.body) return;
       if (opener instanceof HTMLElement && opener.isConnected) return opener.focus();
+      // An act can replace the view whose names stand for the cards.
+      const card = cards().find((each) => each.dataset.process === name) ?? cards()[0];
       heir = card ?? null;
       card?.addEventListener('blur', () => (heir = null), { once: true });
       card?.focus({ preventScroll: true });

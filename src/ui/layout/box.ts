@@ -15,6 +15,8 @@ export interface ViewProps {
   readonly isEditable?: boolean | undefined;
   /** Whether the view has taken the room of the stage. */
   readonly isFull?: boolean | undefined;
+  /** Whether the names in the view choose their processes, as cards do. */
+  readonly choosesProcess?: boolean | undefined;
   /** The only sheet to show, in a view that has several. */
   readonly sheet?: string | null | undefined;
   /** The part of the run that a text speaks of. */

@@ -5,14 +5,18 @@ import type { Flight } from '../../engine/story/telling';
 import { stagePosition } from '../../state/player/position';
 import { shownCause } from '../../state/player/story/shown-cause';
 import { useCluster, usePlayer, usePlayerStore } from '../../state/player/use-player';
+import { barAt, barTop, isBarAbove } from '../actions/menu/use-deeds';
+import { useForgetAct } from '../actions/menu/use-forget-act';
 import { VerbBar } from '../actions/menu/verb-bar';
 import { late } from '../late/late';
 import { useStoryMeasures, useToldRun } from '../layout/use-story';
 import { Cards } from '../stage/cards';
 import { usePlacedCause } from '../stage/place-cause';
 import { placesIn } from '../stage/places-in';
+import { middleOf } from '../stage/row';
 import { RulesOffLayer, useBannerInSky, usePlayedRules } from '../stage/rules-off';
 import { sizesOf } from '../stage/sizes';
+import { chosenProcess } from '../stage/use-card-button';
 import { useRow } from '../stage/use-row';
 import { Sky } from './sky';
 import '../stage/stage.css';
@@ -49,21 +53,9 @@ export function StoryStage({
   const run = useToldRun();
   const world = useCluster();
   const story = usePlayer(({ entry }) => entry.story);
-  const selection = usePlayer((state) => state.selection);
-  const chosen = selection?.type === 'process' ? selection.id : null;
-  const acted = usePlayer((state) => state.actedOn);
-  const hasActed = selection !== null && selection === acted;
+  const chosen = usePlayer(chosenProcess);
   const player = usePlayerStore();
-  // The next stage of this run, such as that of a talk, has no offer to undo. It would show the verbs, and stop the run.
-  useEffect(
-    () => () => {
-      const { selection: now, actedOn, isWorkbench, select, setActedOn } = player.getState();
-      if (actedOn === null) return;
-      if (now === actedOn && !isWorkbench) select(null);
-      setActedOn(null);
-    },
-    [player],
-  );
+  useForgetAct();
   const sizes = sizesOf(measures);
   const places = placesIn(world, story, measures);
   const { row, seats } = useRow(world, places, run.telling.lanes, measures);
@@ -93,7 +85,7 @@ export function StoryStage({
         />
       )}
       <Cards
-        {...{ world, run, row, places, sizes, measures, hasActed, cause }}
+        {...{ world, run, row, places, sizes, measures, cause }}
         chosen={box ?? null}
         isNumbered={isNumbered}
         markedDisk={markedDisk}
@@ -102,8 +94,10 @@ export function StoryStage({
       {box !== undefined && process !== undefined && (
         <VerbBar
           key={process.id}
-          {...{ process, world, box, row, measures, hasActed }}
-          setActed={(isSo) => player.getState().setActedOn(isSo ? selection : null)}
+          process={process}
+          world={world}
+          style={barAt(middleOf(box), barTop(measures, row), measures)}
+          isAbove={isBarAbove(measures)}
         />
       )}
     </>

@@ -1,8 +1,8 @@
-import { type JSX, type KeyboardEvent, type MouseEvent, useRef } from 'react';
+import { type JSX, type MouseEvent, useRef } from 'react';
 import type { Face, Place } from '../../engine/contract/story';
 import { useWords } from '../../engine/i18n/use-words';
 import { isByHand } from '../../engine/kernel/by-hand';
-import { duration, type ProcessId } from '../../engine/kernel/ids';
+import { duration } from '../../engine/kernel/ids';
 import { nameIn } from '../../engine/kernel/world';
 import type { AnyWorld } from '../../engine/runs/any-trace';
 import { currentTrace } from '../../engine/runs/selectors';
@@ -11,7 +11,6 @@ import { isMoving } from '../../state/player/playback/is-moving';
 import { stagePosition } from '../../state/player/position';
 import type { ToldRun } from '../../state/player/story/told-run';
 import { usePlayer, usePlayerStore } from '../../state/player/use-player';
-import { hasInheritedFocus } from '../controls/return-focus';
 import { useReducedMotion } from '../hooks/reduced-motion';
 import type { Measures } from '../layout/measures';
 import { alignedLogs } from './aligned-logs';
@@ -25,6 +24,7 @@ import type { PlacedCause } from './place-cause';
 import { useRings, useRunningRings } from './ring';
 import type { Box, Row } from './row';
 import type { Sizes } from './sizes';
+import { useCardButton } from './use-card-button';
 import { shownInstant } from './use-flight';
 import { usePointed } from './use-pointed';
 import { useSlide } from './use-slide';
@@ -39,7 +39,6 @@ export interface CardsProps {
   readonly sizes: Sizes;
   readonly measures: Measures;
   readonly chosen: Box | null;
-  readonly hasActed: boolean;
   readonly cause: PlacedCause | null;
 }
 
@@ -52,7 +51,6 @@ export function Cards({
   sizes,
   measures,
   chosen,
-  hasActed,
   isNumbered,
   markedDisk,
   cause,
@@ -78,28 +76,21 @@ export function Cards({
   const logs = alignedLogs(
     row.boxes.map((box, i) => ({ box, row, sizes, words, place: places[i] as Place, pointed: pointed?.[i] ?? null })),
   );
-  const choose = (id: ProcessId): void =>
-    player.getState().select(chosen?.id === id && !hasActed ? null : { type: 'process', id });
-  const chooseByKey = (event: KeyboardEvent, id: ProcessId): void => {
-    if (event.key !== 'Enter' && (event.key !== ' ' || hasInheritedFocus(event.currentTarget))) return;
-    event.preventDefault();
-    choose(id);
-    // React draws the verbs at the end of this event.
-    queueMicrotask(() => picture.current?.parentElement?.querySelector<HTMLElement>('[data-verb]')?.focus());
-  };
+  const buttonOf = useCardButton();
   const card = (position: number): object => {
     const [{ id }, place] = [row.boxes[position] as Box, places[position] as Place];
     const name = nameIn(world, id);
     const [text, ring] = [describeCard(name, place, words, faces[position]), rings[position]];
+    const button = buttonOf(id);
     const onClick = ({ target }: MouseEvent): void => {
       if (ring && isByHand(world) && (target as Element).closest('.ring'))
         player.getState().act({ type: 'timer', process: ring.owner, timer: ring.timer, after: duration(0) });
-      else choose(id);
+      else button.onClick();
     };
     return {
-      ...{ className: 'card', role: 'button', tabIndex: 0 },
-      ...{ 'aria-pressed': id === chosen?.id, 'aria-label': ring ? withRing(text, ring, now, words) : text },
-      ...{ onClick, onKeyDown: (event: KeyboardEvent) => chooseByKey(event, id) },
+      ...button,
+      onClick,
+      'aria-label': ring ? withRing(text, ring, now, words) : text,
       ...{ 'data-process': name, 'data-role': place.role, 'data-life': place.life, 'data-era': place.era },
     };
   };

@@ -1,4 +1,4 @@
-import { type JSX, useEffect, useState } from 'react';
+import { type CSSProperties, type JSX, useEffect, useState } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
 import { isRunning, nameIn, type Process } from '../../../engine/kernel/world';
@@ -7,11 +7,11 @@ import { presenting } from '../../../state/page/talk/presenting';
 import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
 import { returnsFocus } from '../../controls/return-focus';
 import { late } from '../../late/late';
-import type { Measures } from '../../layout/measures';
 import { useLayout } from '../../layout/use-layout';
-import { type Box, middleOf, type Row } from '../../stage/row';
+import { useStoryMeasures } from '../../layout/use-story';
+import { hasActedOnChosen } from '../../stage/use-card-button';
 import { verbsFor } from './acts';
-import { barAt, barTop, isBarAbove, useDeeds } from './use-deeds';
+import { useDeeds } from './use-deeds';
 import { useStillTime } from './use-still-time';
 import { useVariables } from './use-variables';
 import './menu.css';
@@ -27,21 +27,23 @@ const VerbQuestions = late(async () => (await import('./verb-questions')).VerbQu
 interface VerbBarProps {
   readonly process: Process<ProtocolTypes>;
   readonly world: AnyWorld;
-  readonly box: Box;
-  readonly row: Row;
-  readonly measures: Measures;
-  /** Whether the user has just done something to the process, and has not chosen it again. */
-  readonly hasActed: boolean;
-  setActed(hasActed: boolean): void;
+  /** Its place. */
+  readonly style: CSSProperties;
+  /** Whether it stands above what it points at. */
+  readonly isAbove: boolean;
 }
 
 /** What the reader can do to the chosen process, while time stands still. After an act, it offers to undo it for a moment. */
-export function VerbBar({ process, world, box, row, measures, hasActed, setActed }: VerbBarProps): JSX.Element {
+export function VerbBar({ process, world, style, isAbove }: VerbBarProps): JSX.Element {
   const words = useWords();
   const player = usePlayerStore();
   const entry = usePlayer((state) => state.entry);
+  const measures = useStoryMeasures();
+  const hasActed = usePlayer(hasActedOnChosen);
+  const setActedOn = usePlayer((state) => state.setActedOn);
+  const selection = usePlayer((state) => state.selection);
   const leave = (): void => {
-    setActed(false);
+    setActedOn(null);
     // Next to the stage of the Workbench, the inspector also shows the chosen process.
     const { isWorkbench, select } = player.getState();
     if (!isWorkbench || measures.kind !== 'compact') select(null);
@@ -79,16 +81,11 @@ export function VerbBar({ process, world, box, row, measures, hasActed, setActed
     if (!perform(...deed)) return false;
     setAnchor(null);
     setFormAnchor(null);
-    setActed(true);
+    setActedOn(selection);
     return true;
   };
   return (
-    <div
-      className="verbs"
-      style={barAt(middleOf(box), barTop(measures, row), measures)}
-      data-above={isBarAbove(measures)}
-      data-testid="verbs"
-    >
+    <div className="verbs" style={style} data-above={isAbove} data-testid="verbs">
       {undo ?? (
         <>
           {variables && hasRoom && (anchor ?? formAnchor) === null && (

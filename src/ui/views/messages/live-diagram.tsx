@@ -1,4 +1,4 @@
-import { type JSX, type KeyboardEvent, useMemo, useState } from 'react';
+import { type JSX, type KeyboardEvent, type ReactNode, useMemo, useState } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import { causesOf } from '../../../engine/messages/causes';
 import type { Target } from '../../../engine/messages/diagram/drawing';
@@ -7,7 +7,6 @@ import { sizes } from '../../../engine/messages/diagram/shapes';
 import { isMoving } from '../../../state/player/playback/is-moving';
 import { usePlayer } from '../../../state/player/use-player';
 import { useKeys } from '../../keys/use-keys';
-import { HideButtons } from './choices';
 import { DiagramWindow } from './diagram-window';
 import { MessageDetails } from './message-details';
 import type { Picked } from './pick';
@@ -20,13 +19,15 @@ export interface DiagramProps extends LaidOut {
   readonly width: number;
   readonly height: number;
   readonly zoom: number;
+  /** They lie over the names. */
+  readonly buttons: ReactNode;
 }
 
 /** The fields of a message lie over the far side of the rows, or in a narrow view below them. */
 const details = { width: 210, height: 124, besideFrom: 520 };
 
 /** The diagram up to the playhead. A click or a key chooses a message. */
-export function LiveDiagram({ exchange, layout, options, width, height, zoom }: DiagramProps): JSX.Element {
+export function LiveDiagram({ exchange, layout, options, width, height, zoom, buttons }: DiagramProps): JSX.Element {
   const t = useWords();
   const seekStep = usePlayer((state) => state.seekStep);
   const { step, diagram, current, lit } = useDiagram(layout);
@@ -76,7 +77,7 @@ export function LiveDiagram({ exchange, layout, options, width, height, zoom }: 
         data-testid="message-diagram"
         onKeyDown={press}
       >
-        <HideButtons columns={options} />
+        {buttons}
       </DiagramWindow>
       <div
         className="messages-aside"

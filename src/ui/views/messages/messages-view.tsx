@@ -8,10 +8,11 @@ import type { ViewProps } from '../../layout/box';
 import { type Room, useRoom } from '../../layout/use-room';
 import { useStoryMeasures } from '../../layout/use-story';
 import { useLeastText } from '../use-least-text';
-import { Choices, choicesWidth, type Offer, useChoicesHeight } from './choices';
+import { Choices, choicesWidth, HideButtons, type Offer, useChoicesHeight } from './choices';
 import { columnsIn, placeAmongNames, scrollBar } from './columns';
 import { useLaneChoice } from './lane-choice';
 import { LiveDiagram } from './live-diagram';
+import { NameButtons } from './name-buttons';
 import { StretchDiagram } from './stretch-diagram';
 import { useCardPlaces } from './use-card-places';
 import { useArrowStops, useExchange, useMessageLayout } from './use-message-layout';
@@ -24,9 +25,11 @@ const zoomOfStop = 1.3;
 export function MessagesView(props: ViewProps): JSX.Element {
   const frame = useRef<HTMLDivElement>(null);
   const room = useRoom(frame);
-  const usualZoom = useStoryMeasures().kind !== 'phone' && props.stretch ? zoomOfStop : 1;
+  // After an act, a stop has no stretch, but it stays enlarged.
+  const isStop = Boolean(props.stretch ?? props.choosesProcess);
+  const usualZoom = useStoryMeasures().kind !== 'phone' && isStop ? zoomOfStop : 1;
   // A whole run has more rows than any screen, so more room shows more of them.
-  const leastText = useLeastText(props.box, { grows: props.stretch !== undefined });
+  const leastText = useLeastText(props.box, { grows: isStop });
   const textSize = sizes.fontSize * Math.max(usualZoom, leastText / sizes.smallFontSize);
   return (
     <div
@@ -40,7 +43,13 @@ export function MessagesView(props: ViewProps): JSX.Element {
   );
 }
 
-function MessagesInRoom({ box, isFull, stretch, room }: ViewProps & { readonly room: Room }): JSX.Element {
+function MessagesInRoom({
+  box,
+  isFull,
+  choosesProcess,
+  stretch,
+  room,
+}: ViewProps & { readonly room: Room }): JSX.Element {
   const t = useWords();
   const zoom = room.textSize / sizes.fontSize;
   const width = room.width / zoom;
@@ -58,14 +67,15 @@ function MessagesInRoom({ box, isFull, stretch, room }: ViewProps & { readonly r
     ),
   };
   // A stop can shrink, and its names then move.
-  const left = stretch ? null : placeAmongNames(columns, choicesWidth(offer, t));
+  const left = stretch || choosesProcess ? null : placeAmongNames(columns, choicesWidth(offer, t));
   const { kind, smallestFont } = useStoryMeasures();
   // Below the stage of a projector or of half of one, a line for the switches would take one of four rows.
   const isTight = (kind === 'projector' || smallestFont !== undefined) && !isFull && choice === usualChoice;
   const choicesHeight = useChoicesHeight();
   const hasOwnLine = left === null && !isTight;
   const height = room.height / zoom - (hasOwnLine ? choicesHeight : 0) - (columns.width > width ? scrollBar : 0);
-  const props = { ...laidOut, width, height, zoom };
+  const buttons = choosesProcess ? <NameButtons columns={columns} /> : !stretch && <HideButtons columns={columns} />;
+  const props = { ...laidOut, width, height, zoom, buttons };
   return (
     <>
       {(left !== null || hasOwnLine) && <Choices {...offer} left={left} />}

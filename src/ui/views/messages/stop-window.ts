@@ -35,8 +35,13 @@ const firstSendOf = ({ steps }: Exchange, from: number, to: number): number =>
     .flatMap(({ arrivals }) => arrivals)
     .reduce((first, { send, isKept }) => (isKept ? Math.min(first, send.step) : first), from);
 
-const leastShare = 0.65;
+/** On a projector, the smallest text goes from 24 px down to 22. The rows that do not fit then scroll. */
+const leastShares = { near: 0.65, projected: 22 / 24 };
 
 /** Shrinks an enlarged diagram until its names and these rows fit into `pixels`, but never below its natural size. */
-export const zoomToFit = ({ top, bottom }: Span, pixels: number, zoom: number): number =>
-  Math.max(1, leastShare * zoom, Math.min(zoom, pixels / (sizes.namesHeight + bottom - top + 1)));
+export const zoomToFit = ({ top, bottom }: Span, pixels: number, zoom: number, isProjected: boolean): number =>
+  Math.max(
+    1,
+    leastShares[isProjected ? 'projected' : 'near'] * zoom,
+    Math.min(zoom, pixels / (sizes.namesHeight + bottom - top + 1)),
+  );

@@ -3,6 +3,7 @@ import { useWords } from '../../../engine/i18n/use-words';
 import { sizes } from '../../../engine/messages/diagram/shapes';
 import { isMoving } from '../../../state/player/playback/is-moving';
 import { usePlayer } from '../../../state/player/use-player';
+import { useStoryMeasures } from '../../layout/use-story';
 import { DiagramWindow } from './diagram-window';
 import type { DiagramProps } from './live-diagram';
 import { rowsOfStretch, type Stretch, zoomToFit } from './stop-window';
@@ -19,7 +20,7 @@ export function StretchDiagram(props: DiagramProps & { readonly stretch: Stretch
     [exchange, layout, stretch, props.height],
   );
   const pixels = props.height * props.zoom;
-  const zoom = zoomToFit(rows, pixels, props.zoom);
+  const zoom = zoomToFit(rows, pixels, props.zoom, useStoryMeasures().kind === 'projector');
   const height = Math.max(sizes.rowHeight, pixels / zoom - sizes.namesHeight);
   const sight = { rows: { top: rows.top, bottom: diagram.height }, current, height };
   const edge = useTopEdge(sight, step, usePlayer(isMoving), rows);
@@ -29,6 +30,8 @@ export function StretchDiagram(props: DiagramProps & { readonly stretch: Stretch
       {...{ diagram, sight, edge, step, lit, zoom }}
       aria-label={t('story.view.messages')}
       data-testid="message-rows"
-    />
+    >
+      {props.buttons}
+    </DiagramWindow>
   );
 }

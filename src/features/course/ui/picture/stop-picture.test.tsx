@@ -61,6 +61,20 @@ it('only a picture with cards asks for a click on one', () => {
   expect(slideOf({ ...stop, picture: 'logs' }, true)).not.toContain('Click a card');
 });
 
+it.each(['projector', 'laptop', 'phone'])('on a %s, Messages offers acts only after the answer', (kind) => {
+  const stop = { ...stopOf(entry), picture: 'messages' };
+  const offers = (isTurned) =>
+    renderToStaticMarkup(
+      <PageProvider page={createPage(stretchPlayer(isTurned ? stop.second : stop.stretch, !isTurned, manner))}>
+        <WordsContext value={createTranslator('en')}>
+          <StopPicture stop={stop} isTurned={isTurned} kind={kind} reset={() => undefined} />
+        </WordsContext>
+      </PageProvider>,
+    ).match(/Click a name|>Cards</g);
+  expect(offers(false)).toBeNull();
+  expect(new Set(offers(true))).toEqual(new Set(['Click a name', '>Cards<']));
+});
+
 it('a stop has the view that it names, or the disks if its protocol lacks that view', () => {
   const slideWith = (protocol) => slideOf({ ...stopOf(protocol), picture: 'znodes' }, true);
   expect(slideWith(entry)).toContain('data-testid="stop-znodes"');

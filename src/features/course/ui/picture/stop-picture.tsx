@@ -5,7 +5,7 @@ import { textOf } from '../../../../engine/lessons/lesson-text';
 import type { PerformedStop } from '../../../../engine/lessons/perform-lesson';
 import { isAsking, stretchOf } from '../../../../engine/lessons/position';
 import type { Picture } from '../../../../engine/lessons/staging';
-import { worldAtPlayhead } from '../../../../engine/runs/selectors';
+import { currentTrace, worldAtPlayhead } from '../../../../engine/runs/selectors';
 import { sheetNameIn } from '../../../../engine/story/named-view';
 import { factsOfView } from '../../../../engine/story/view-facts';
 import { useDialogId, usePage } from '../../../../state/page/use-page';
@@ -24,15 +24,19 @@ import { useLayoutOf } from '../../../../ui/layout/use-layout';
 import { MeasuresContext } from '../../../../ui/layout/use-story';
 import { RunFrame } from '../../../../ui/page/run-frame';
 import { shownTally } from '../../../../ui/stage/places-of';
+import { ProcessButton } from '../../../../ui/stage/process-button';
 import { IsAsking } from '../../../../ui/stage/ring';
 import { RulesOffLine } from '../../../../ui/stage/rules-off';
 import { inFlightAfter } from './in-flight';
+import { NameVerbs } from './name-verbs';
 import { StopHeadline } from './stop-headline';
 import { type StageRoom, stopStage } from './stop-stage';
 import { StopView } from './stop-view';
 import { StretchControls } from './stretch-controls';
 import { progressIn } from './stretch-player';
+import { useCardsSwitch } from './use-cards-switch';
 import { pictureFor, quotesIn, viewBelow, viewIn, viewOf } from './view-of';
+import styles from './without-cards.css?url';
 import './picture.css';
 
 export interface StopPictureProps {
@@ -47,8 +51,13 @@ export interface StopPictureProps {
   readonly room?: StageRoom | undefined;
   /** Whether its view, if it has one, takes the room of the stage. */
   readonly isFull?: boolean | undefined;
+  /** Whether it has the slide to itself, so that a view can stand beside the headline. */
+  readonly canSplit?: boolean;
   reset(): void;
 }
+
+/** What `split-slide.css` leaves for the headline and the cards. */
+const besideView: StageRoom = { width: 680 };
 
 const StopHistory = late(async () => (await import('./stop-history')).StopHistory);
 
@@ -65,11 +74,17 @@ function RunPicture({
   pointed = null,
   room,
   isFull,
+  canSplit,
   line,
   reset,
 }: StopPictureProps): JSX.Element {
+  const t = useWords();
   const stretch = stretchOf(stop, isTurned);
-  const picture = pictureOf(stop, isTurned, kind);
+  const named = pictureOf(stop, isTurned, kind);
+  const cardsSwitch = useCardsSwitch(stretch, named);
+  const picture = cardsSwitch.isOn ? 'disks' : named;
+  const { isScaled, hasNames, height } = factsOfView(picture);
+  const isSplit = Boolean(canSplit && isScaled && !isFull);
   const isSealed = isAsking(stop, isTurned);
   const inFlight = useMemo(() => (isSealed ? inFlightAfter(stretch) : undefined), [isSealed, stretch]);
   const settingsOff = isTurned ? '' : lackedSettings(stop).join(', ');
@@ -77,11 +92,19 @@ function RunPicture({
   const PictureInStop = view && views[view].PictureInStop;
   const cardCount = stretch.trace.setup.processes.length;
   const onPhone = usePictureRoom();
-  const stageRoom = kind === 'phone' ? { ...onPhone, ...room } : room;
+  const stageRoom = kind === 'phone' ? { ...onPhone, ...room } : isSplit ? besideView : room;
   const content = { picture, hasViewBelow: view !== null, cardCount, hasClient: stop.hasClient };
   const request = stopStage(kind, content, stageRoom);
   const layout = useLayoutOf(request);
-  const hidesStage = isFull ? view !== null : viewOf(picture) !== null && isCrowded(stop, picture, kind);
+  const hidesStage = isFull ? view !== null : viewOf(picture) !== null && isCrowded(stop, picture, kind, isSplit);
+  const actsByName = hidesStage && !isSealed && height === 'tall';
+  const target = actsByName ? 'name' : isSealed || hidesStage ? null : 'card';
+  // On a slide, only a tall view has a free corner for the switch.
+  const hasSwitch = cardsSwitch.isOn || (kind === 'projector' ? actsByName && !isFull : hidesStage && !isSealed);
+  const backToLesson = (): void => {
+    cardsSwitch.turnOff();
+    reset();
+  };
   const text = textOf(
     stop,
     usePage((page) => page.language),
@@ -106,20 +129,28 @@ function RunPicture({
         data-picture={picture}
         data-pointing={stretch.trace.setup.processes.some(({ name }) => name === pointed) || undefined}
         data-view-height={factsOfView(viewOf(picture)).height}
+        data-split={isSplit || undefined}
         data-sealed={isSealed || undefined}
         data-testid="stop-picture"
       >
         <StopHeadline line={line} stop={stop} isTurned={isTurned} />
-        {hidesStage ? (
-          <RulesOffLine portrait={stretch.entry.portrait} setup={stretch.trace.setup} />
-        ) : (
+        {(hidesStage || hasSwitch) && <link rel="stylesheet" href={styles} precedence="late" />}
+        {hidesStage && <RulesOffLine portrait={stretch.entry.portrait} setup={stretch.trace.setup} />}
+        {hidesStage && stop.hasClient && !isFull && <LoneClient {...request} isSealed={isSealed} />}
+        {hasSwitch && kind === 'projector' && (
+          <div className="stop-offer">
+            {hasNames && <span>{t('course.lesson.live.name')}</span>}
+            {cardsSwitch.button}
+          </div>
+        )}
+        {actsByName && !hasNames && <Names />}
+        {!hidesStage && (
           <div className="stop-stage">
             <IsAsking value={isSealed}>
               <RunFrame layout={layout} isInFlow stage={{ isNumbered: true, inFlight, settingsOff }} />
             </IsAsking>
           </div>
         )}
-        {hidesStage && stop.hasClient && !isFull && <LoneClient {...request} isSealed={isSealed} />}
         {view !== null && (
           <div className="stop-view">
             <IsAsking value={isSealed}>
@@ -130,17 +161,37 @@ function RunPicture({
                   name={view}
                   sheet={sheetNameIn(picture)}
                   isFull={hidesStage}
+                  choosesProcess={actsByName}
                   stretch={isOwnRun ? undefined : stretch}
                 />
               )}
             </IsAsking>
           </div>
         )}
+        {actsByName && <NameVerbs />}
         {view === null && !factsOfView(picture).isTimeLine && kind !== 'phone' && <Count />}
-        <StretchControls {...{ stretch, reset }} takesActs={!isSealed && !hidesStage} isOpen={stop.kind === 'try'} />
+        <StretchControls stretch={stretch} reset={backToLesson} target={target} isOpen={stop.kind === 'try'}>
+          {hasSwitch && kind !== 'projector' && cardsSwitch.button}
+        </StretchControls>
         {useDialogId() === 'partition' && <PartitionDialog />}
       </div>
     </MeasuresContext>
+  );
+}
+
+/** A button for each process, for a view that does not name them all. */
+function Names(): JSX.Element {
+  const t = useWords();
+  const { processes } = usePlayer((state) => currentTrace(state).setup);
+  return (
+    <div className="stop-names">
+      {processes.map(({ id, name }) => (
+        <ProcessButton key={id} id={id}>
+          {name}
+        </ProcessButton>
+      ))}
+      <small aria-hidden="true">{t('course.lesson.live.name')}</small>
+    </div>
   );
 }
 
@@ -164,10 +215,10 @@ export function pictureOf(stop: PerformedStop, isTurned: boolean, kind: Kind): P
 }
 
 /** Whether a view, or the options of a question, need the room of the stage. */
-function isCrowded(stop: PerformedStop, picture: Picture, kind: Kind): boolean {
+function isCrowded(stop: PerformedStop, picture: Picture, kind: Kind, isSplit: boolean): boolean {
   if (kind === 'projector' && stop.kind === 'predict') return true;
   const { height } = factsOfView(picture);
-  if (height === 'low') return false;
+  if (height === 'low' || isSplit) return false;
   // The other views are taller. But a stop that asks for an act needs its cards.
   return stop.kind !== 'try' && (kind === 'phone' || height === 'tall');
 }

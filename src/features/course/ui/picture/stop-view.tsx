@@ -4,7 +4,7 @@ import { views } from '../../../../ui/band/views';
 import type { ViewProps } from '../../../../ui/layout/box';
 import { useRoom } from '../../../../ui/layout/use-room';
 
-interface StopViewProps extends Pick<ViewProps, 'isFull' | 'sheet' | 'stretch'> {
+interface StopViewProps extends Pick<ViewProps, 'isFull' | 'choosesProcess' | 'sheet' | 'stretch'> {
   readonly name: ViewName;
 }
 
@@ -12,7 +12,7 @@ interface StopViewProps extends Pick<ViewProps, 'isFull' | 'sheet' | 'stretch'> 
 const textSize = 20;
 
 /** A view of the band, in the room that the rest of the stop leaves. */
-export function StopView({ name, sheet, isFull, stretch }: StopViewProps): JSX.Element {
+export function StopView({ name, ...props }: StopViewProps): JSX.Element {
   const frame = useRef<HTMLDivElement>(null);
   const room = useRoom(frame);
   const { Picture } = views[name];
@@ -20,14 +20,7 @@ export function StopView({ name, sheet, isFull, stretch }: StopViewProps): JSX.E
   return (
     <div className="stop-box" data-testid={`stop-${name}`}>
       <div ref={frame} className="stop-ruler" style={{ fontSize: `calc(${textSize} * var(--u))` }} />
-      {room && (
-        <Picture
-          sheet={sheet}
-          isFull={isFull}
-          stretch={stretch}
-          box={{ left: 0, top: 0, width: room.width / unit, height: room.height / unit }}
-        />
-      )}
+      {room && <Picture {...props} box={{ left: 0, top: 0, width: room.width / unit, height: room.height / unit }} />}
     </div>
   );
 }

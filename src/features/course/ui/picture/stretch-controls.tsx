@@ -1,4 +1,4 @@
-import { type JSX, useRef } from 'react';
+import { type JSX, type ReactNode, useRef } from 'react';
 import { useWords } from '../../../../engine/i18n/use-words';
 import { isByHand } from '../../../../engine/kernel/by-hand';
 import { instant } from '../../../../engine/kernel/ids';
@@ -22,15 +22,17 @@ interface StretchControlsProps {
   readonly stretch: Stretch;
   /** Whether playing at the end of the stretch goes on, instead of repeating it. */
   readonly isOpen: boolean;
-  /** Whether the picture has cards that take acts. */
-  readonly takesActs: boolean;
+  /** What the user clicks to act, if the picture takes acts. */
+  readonly target: 'card' | 'name' | null;
+  /** More buttons. */
+  readonly children?: ReactNode;
   reset(): void;
 }
 
 const notches = 100;
 
 /** Plays the stretch again, moves through it, and returns to it after an act. */
-export function StretchControls({ stretch, isOpen, takesActs, reset }: StretchControlsProps): JSX.Element {
+export function StretchControls({ stretch, isOpen, target, reset, children }: StretchControlsProps): JSX.Element {
   const t = useWords();
   const player = usePlayerStore();
   const { reading } = useToldRun();
@@ -69,14 +71,15 @@ export function StretchControls({ stretch, isOpen, takesActs, reset }: StretchCo
         aria-label={t('story.time.label')}
         onInput={({ currentTarget }) => moveTo(currentTarget.valueAsNumber)}
       />
-      {takesActs && (isDriven || isByHand(stretch.trace.head.world)) && <HandSwitch />}
+      {target === 'card' && (isDriven || isByHand(stretch.trace.head.world)) && <HandSwitch />}
       {progress === 'own' ? (
         <Button ref={returnsFocus} kind="primary" data-testid="stop-reset" onClick={reset}>
           {t(isOpen ? 'study.again' : 'course.lesson.back')}
         </Button>
       ) : (
-        <small>{takesActs ? t('course.lesson.live') : ''}</small>
+        <small>{target && t(`course.lesson.live.${target}`)}</small>
       )}
+      {children}
     </div>
   );
 }

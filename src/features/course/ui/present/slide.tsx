@@ -170,6 +170,7 @@ function Body({ lesson, position: { isTurned }, stop, audience, isFull, reset }:
           line={line}
           kind="projector"
           isFull={isFull}
+          canSplit
           room={{ height: stop.kind === 'predict' ? undefined : stageHeight }}
           {...{ stop, isTurned, reset }}
         />
