@@ -44,8 +44,7 @@ export async function makeOwnHomework(visit: Visit, folder: string): Promise<rea
     await topic.getByRole('checkbox').first().check();
     await (await downloadOf(page, 'study-save')).saveAs(join(folder, ownFiles[0]));
     const { hash } = new URL(await page.getByTestId('share-assignment').inputValue());
-    // Only the preview of a ticked vote shows its premise.
-    const words = [votes[1][2]];
+    const words = [`${votes.length + 1} tasks`];
     return {
       link: hash,
       draft: { name: 'a draft with own tasks', stored: await readStorage(page), link: '#homework', words },

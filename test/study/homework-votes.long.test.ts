@@ -104,6 +104,12 @@ describe('the task of a vote', () => {
     expect(whole.steps.length).toBeGreaterThan(prompts[0].past.steps.length);
   });
 
+  it('lacks the run of an earlier stop if it shows a history', () => {
+    const [vote] = votesIn(stopOf('watch: Before', typedLogs), voteOf('history A 0..10 write x 1; ask; answer 2'));
+    expect(vote.task.lesson).not.toContain('disks');
+    expect(posed(vote).own.stop.history).toBe('A 0..10 write x 1');
+  });
+
   it('names options that are pictures by their letters', () => {
     const [vote] = votesIn(stopOf('predict: Which?', textVote, `* ${pictureOf('AAAA')}\n* ${pictureOf('BBBB')}`));
     expect(posed(vote).prompts[0].options.map(({ label }) => label.en)).toEqual(['(A) Logs', '(B) Logs']);

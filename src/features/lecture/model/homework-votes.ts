@@ -60,10 +60,10 @@ function offerOf(vote: Prediction, index: number, definitions: Definitions): Lec
 /** The lesson is written anew from the stop, so nothing else of the lecture reaches it, not even the title. */
 function taskOf(vote: Prediction, definitions: Definitions): OwnTask {
   const shown = withPhrases(withoutNotes(vote), (each) => (isMissingPicture(each) ? { ...each, source: '' } : each));
-  const lesson = lectureMarkdown({
-    title: { en: '' },
-    stops: [lectureStopOf({ ...shown, page: undefined, switches: {} })],
-  });
+  const stop = lectureStopOf({ ...shown, page: undefined, switches: {} });
+  // The run behind a history is never shown, and can be that of an earlier stop.
+  const lines = stop.lines.filter((line) => vote.history === undefined || /^(?:history|ask|answer)\b/.test(line));
+  const lesson = lectureMarkdown({ title: { en: '' }, stops: [{ ...stop, lines }] });
   const macros = usedMacros(phrasesOfStop(shown), definitions);
   const content = { lesson, ...(macros !== '' && { macros }) };
   return { id: `own-${ownTaskChecksum(content)}`, ...content };

@@ -151,7 +151,7 @@ function lineOf({ exercise, marks }: Row, speech: Speech): Sentence {
   if (exercise.kind === 'goal')
     return mark.isTooLong ? line('tooLong', { title, limit: studyLimits.steps }) : line('unreached', { title });
   const { answers } = mark;
-  return line('wrong', {
+  return line(exercise.own ? 'wrongVote' : 'wrong', {
     title,
     mine: textOf(mark.exercise, answers, speech),
     answer: rightText(mark.exercise, answers.length, speech),

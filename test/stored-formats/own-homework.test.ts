@@ -1,0 +1,25 @@
+// Users have such links, codes and stored data. Never make the sample again.
+import { expect, it } from 'vitest';
+import { scoresIn } from '../../scripts/release/outputs';
+import { browserShelf } from '../../src/engine/sharing/shelf';
+import { fakeStorage } from '../../src/engine/sharing/storage-fixture';
+import { assignmentInLink } from '../../src/features/practice/model/assignment-link';
+import { homeworkKey } from '../../src/features/practice/model/desk';
+import { readDesk } from '../../src/features/practice/model/desk-shelf';
+import { codeOf, taskOf } from '../../src/features/practice/model/round';
+import { answerTo } from '../command-line';
+import sample from './own-homework.json' with { type: 'json' };
+
+it('a code for homework of version 2 gets its grade', async () => {
+  const { output, errors } = await answerTo(['grade', sample.link, sample.code]);
+  expect([scoresIn(output), errors]).toEqual([{ Ann: '2/4' }, []]);
+  expect(output).toContain('“Yes”, but the right one is “No”');
+});
+
+it('its link finds the stored round and the stored class', async () => {
+  const { value: homework } = await assignmentInLink(sample.link);
+  const { desk } = readDesk(browserShelf(() => fakeStorage(sample.localStorage)));
+  const [round, graded] = [desk.rounds, desk.classes].map((stored) => stored[homeworkKey(homework)]);
+  expect([codeOf(round), round.items.map(taskOf)]).toEqual([sample.code, homework.tasks]);
+  expect([graded.homework.codes.length, graded.tasks]).toEqual([1, homework.tasks]);
+});
