@@ -7,6 +7,7 @@ import { linkTo } from '../../src/features/practice/model/assignment-link';
 import { lectureNote, savedLecture } from './make-course';
 import { goalFiles, homeworkFiles } from './make-homework';
 import { typedLesson } from './make-lectures';
+import { voteFiles } from './make-own-homework';
 import { classFiles } from './make-study';
 import { courseIn, idsIn, jsonIn, outcomeOf, scoresIn, shapeOf } from './outputs';
 import type { Call, Samples } from './samples';
@@ -151,7 +152,7 @@ export async function makeCalls(folder: string): Promise<readonly Call[]> {
   );
   await call(`grade ${classFiles.join(' ')}`, scores);
   await call(`grade ${homeworkFiles.join(' ')}`, scores);
-  await call(`grade ${ownFiles.join(' ')}`, scores);
+  await call(`grade ${voteFiles.join(' ')}`, scores);
   const [homework = '', codes = ''] = homeworkFiles.map((file) => readFileSync(join(folder, file), 'utf8'));
   await call(`grade ${await linkTo(JSON.parse(homework), '')} ${codes.match(/ENSHW\S+/g)?.join(' ')}`, scores);
   // A sheet with about one task for each question, and the right answers. No later version may mark one of them wrong.

@@ -8,7 +8,7 @@ import type { StudySample } from './samples';
 import type { Visit } from './with-page';
 
 /** Homework of version 2, then the code of a student. */
-export const ownFiles = ['files/own-homework.json', 'files/own-code.txt'] as const;
+export const voteFiles = ['files/own-homework.json', 'files/own-code.txt'] as const;
 
 /** The headline, the stage and the premise of each vote. */
 const votes = [
@@ -42,7 +42,7 @@ export async function makeOwnHomework(visit: Visit, folder: string): Promise<rea
     const topic = page.locator('.study-choice details').last();
     await topic.locator('summary').click();
     await topic.getByRole('checkbox').first().check();
-    await (await downloadOf(page, 'study-save')).saveAs(join(folder, ownFiles[0]));
+    await (await downloadOf(page, 'study-save')).saveAs(join(folder, voteFiles[0]));
     const { hash } = new URL(await page.getByTestId('share-assignment').inputValue());
     const words = [`${votes.length + 1} tasks`];
     return {
@@ -57,16 +57,16 @@ export async function makeOwnHomework(visit: Visit, folder: string): Promise<rea
     const halfDone = { name: 'own tasks that are half done', stored: await readStorage(page), link, words };
     await page.goto(`/${link}`);
     const code = await handIn(page);
-    writeFileSync(join(folder, ownFiles[1]), `${code}\n`);
+    writeFileSync(join(folder, voteFiles[1]), `${code}\n`);
     return [halfDone, { name: 'own tasks that are handed in', stored: await readStorage(page), link, words: [code] }];
   });
   const ofTeacher = await visit(async (page): Promise<readonly StudySample[]> => {
     await openTeacher(page);
-    await page.getByTestId('study-open').setInputFiles(ownFiles.map((file) => join(folder, file)));
+    await page.getByTestId('study-open').setInputFiles(voteFiles.map((file) => join(folder, file)));
     await page.getByTestId('study-grades').locator('tbody tr', { hasText: '✓' }).waitFor();
     const grades = await gradeRows(page);
     return [
-      { name: 'a code for own tasks', tab: 'teacher', files: ownFiles, grades },
+      { name: 'a code for own tasks', tab: 'teacher', files: voteFiles, grades },
       { name: 'a class with own tasks in the storage', stored: await readStorage(page), grades },
     ];
   });

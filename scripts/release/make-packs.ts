@@ -7,7 +7,7 @@ import { recorderIn } from './make-calls';
 import { pixel } from './make-decks';
 import { hiddenDecks } from './make-hidden-decks';
 import { goalFiles } from './make-homework';
-import { ownFiles } from './make-own-homework';
+import { voteFiles } from './make-own-homework';
 import { zippedLecture } from './make-pdf-lecture';
 import { savedPage } from './make-saved-pages';
 import { classFiles } from './make-study';
@@ -53,7 +53,7 @@ export async function makePacks(
     ...Object.keys(hiddenDecks),
     zippedLecture,
     goalFiles[0],
-    ownFiles[0],
+    voteFiles[0],
     classFiles[0],
     savedPage,
   ];

@@ -20,7 +20,7 @@ import { makeFigureCalls } from './make-figures';
 import { makeGradebooks } from './make-gradebooks';
 import { homeworkFiles, makeHomework, makeReachedGoal } from './make-homework';
 import { makeLivePlay } from './make-live-play';
-import { makeOwnHomework, ownFiles } from './make-own-homework';
+import { makeOwnHomework, voteFiles } from './make-own-homework';
 import { makePacks } from './make-packs';
 import { makeExerciseCalls, makePastedCalls } from './make-pasted-calls';
 import { zippedLecture } from './make-pdf-lecture';
@@ -85,7 +85,7 @@ export async function writeSamples(folder: string, commit: string): Promise<void
   });
   const ofRun = files.slice(0, 1).map(({ file }) => file);
   write('html-files', [
-    ...(await makeHtmlFiles(folder, [...ofRun, zippedLecture, homeworkFiles[0], ownFiles[0]])),
+    ...(await makeHtmlFiles(folder, [...ofRun, zippedLecture, homeworkFiles[0], voteFiles[0]])),
     ...savedPages,
   ]);
   write('packs', await makePacks(folder, savedPages));
