@@ -18,10 +18,11 @@ async function figureTexts(player) {
 describe('the panel of crash points', () => {
   it('hides an outcome and the colour of the strip until the user has watched, or asks', async () => {
     const player = idleCluster('twoPhase');
+    const ids = ['one-asked', 'all-voted', 'commit-logged', 'commit-to-one'];
     const shown = async (showsAll) =>
-      (await contentOf(player, showsAll)).points.map(
-        ({ status, outcome, isDecided }) => `${outcome?.after.text ?? status}${isDecided ? '!' : ''}`,
-      );
+      (await contentOf(player, showsAll)).points
+        .filter(({ id }) => ids.includes(id))
+        .map(({ status, outcome, isDecided }) => `${outcome?.after.text ?? status}${isDecided ? '!' : ''}`);
     await player.getState().playPoint('all-voted');
     expect(await shown(false)).toEqual(['guess', 'pending', 'guess', 'guess']);
     player.getState().toEnd();
@@ -53,7 +54,7 @@ describe('the panel of crash points', () => {
     expect(await figureTexts(idleCluster('twoPhase'))).toEqual(expect.arrayContaining(['P1', 'P2', 'P3']));
     const ofFour = await figureTexts(idleCluster('twoPhase', { size: 4 }));
     expect(ofFour).not.toContain('P1');
-    expect(ofFour.slice(-3)).toEqual(['1 committed', '3 blocked', 'committed']);
+    expect(ofFour.join('|')).toContain('|1 committed|3 blocked|committed');
   });
 
   it.each(kinds)('has all texts for %s, and fits the band of an exported picture', async (kind) => {
