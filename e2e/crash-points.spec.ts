@@ -67,9 +67,10 @@ test.describe('the panel', () => {
   });
 
   test('opens from a link, and is in shared links and pictures', async ({ page }) => {
-    const picture = async (): Promise<string> => {
+    const picture = async (figure?: string): Promise<string> => {
       await pressInHeader(page, 'open-export');
       await page.getByTestId('export-tab-picture').click();
+      if (figure) await page.getByTestId('export-figure').selectOption(figure);
       const [file] = await Promise.all([page.waitForEvent('download'), page.getByTestId('export-svg').click()]);
       await page.getByTestId('dialog-export').press('Escape');
       return readFileSync(await file.path(), 'utf8');
@@ -79,7 +80,7 @@ test.describe('the panel', () => {
     await toEnd(page);
     expect((await picture()).match(/Guess first|Show all/g)).toEqual(Array(3).fill('Guess first'));
     await page.getByTestId('all-outcomes').check();
-    expect((await picture()).match(/\d(?= blocked)/g)).toEqual(['1', '3', '3', '2']);
+    expect((await picture('crash-points')).match(/\d(?= blocked)/g)).toEqual(['1', '3', '3', '2']);
     const link = await sharedLink(page);
     await page.goto('/#scenario=s-2pc-1');
     await expect(panel(page)).toHaveCount(0);

@@ -112,16 +112,17 @@ test('pictures have the view on the screen, or any other', async ({ page }) => {
   }
 });
 
-test('the preview is the figure of the view on the screen, on white, and the user can copy it', async ({
-  page,
-  context,
-}) => {
+test('Picture starts with the screen, and the user can copy a view alone, on white', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.emulateMedia({ colorScheme: 'dark' });
   await openPage(page);
   await toEnd(page);
   await page.getByTestId('view-logs').click();
   await openExport(page);
+  await page.getByTestId('export-tab-picture').click();
+  await expect(page.getByTestId('export-figure')).toHaveValue('screen');
+  await expect(page.getByTestId('export-view')).toHaveValue('logs');
+  await chooseFigure(page, 'logs');
   const [width] = pngSize((await saved(page, 'png')).bytes);
   // Without cropping, the table is about 1100 wide.
   expect(width / 2).toBeLessThan(900);

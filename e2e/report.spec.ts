@@ -1,6 +1,6 @@
 import { copyFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
-import { openPage, toEnd } from './ensemble-page';
+import { claim, openPage, toEnd } from './ensemble-page';
 import { chooseSteps, openExport, saved } from './export-files';
 import { openPair } from './pair-page';
 import { sheetTexts } from './sheet-texts';
@@ -42,6 +42,43 @@ test('after a kill, the first sheet says what happened and why S4 won', async ({
   await chooseSteps(page, 9, 2);
   await page.getByTestId('export-print').click();
   await expect(page.getByRole('alert')).toContainText('Choose two steps');
+});
+
+test('the summary of five acts prints on two sheets, and the page remembers the boxes', async ({ page }) => {
+  await page.addInitScript(() => Object.assign(window, { print: () => {} }));
+  await openPage(page);
+  await toEnd(page);
+  for (const key of 'wkwxk') {
+    await page.keyboard.press(key);
+    await toEnd(page);
+  }
+  await openExport(page);
+  const ticked = page.locator('[data-testid^=export-part-]:checked');
+  await expect(ticked).toHaveCount(3);
+  for (const part of ['diagram', 'steps']) await page.getByTestId(`export-part-${part}`).uncheck();
+  await page.getByTestId('export-print').click();
+  await expect(page.locator('body > article table')).toHaveCount(4);
+  const sheets = [];
+  for await (const text of sheetTexts(await page.pdf({ format: 'Letter' }))) sheets.push(text);
+  expect(sheets).toHaveLength(2);
+  for (const kind of ['html', 'markdown']) expect((await saved(page, kind)).text).not.toMatch(/<svg|what happens/);
+
+  await page.reload();
+  await openExport(page);
+  await expect(ticked).toHaveAttribute('data-testid', 'export-part-summary');
+  await page.getByTestId('export-part-summary').uncheck();
+  await page.getByTestId('export-part-diagram').check();
+  await page.getByTestId('export-markdown').click();
+  await expect(page.getByRole('alert')).toContainText('Markdown has no diagram');
+});
+
+test('a picture has the sentence that the page shows, and not that of the last step', async ({ page }) => {
+  await page.goto('/#scenario=raft-healthy');
+  await expect(claim(page)).toBeVisible();
+  for (const key of ['End', 'k', 'End']) await page.locator('body').press(key);
+  await expect(claim(page)).toContainText('term 2');
+  await openExport(page);
+  expect((await saved(page, 'svg')).text).toContain(`>${await claim(page).textContent()}<`);
 });
 
 test('the report of two runs sums up the second one', async ({ page }) => {

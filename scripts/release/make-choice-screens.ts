@@ -4,14 +4,14 @@ import { sheetNames } from '../../src/engine/contract/sheet-names';
 import { recorderIn } from './make-calls';
 import { characterKeysSwitch, readStorage, sharedLink, untilOpened } from './page';
 import type { ScreenSample } from './samples';
-import { seenOn } from './screens';
+import { reportPartBox, seenOn } from './screens';
 import type { Visit } from './with-page';
 
 type Unseen = Omit<ScreenSample, 'seen'>;
 
 const place = 'scenario=session-stale-read&step=100';
 
-/** A chosen sheet, flash card, pace or public address, and shortcuts that are off. Another browser reads each of them. */
+/** A chosen sheet, flash card, pace or public address, and shortcuts and parts of the report that are off. Another browser reads each of them. */
 export async function makeChoiceScreens(visit: Visit, folder: string): Promise<readonly ScreenSample[]> {
   // Auto would choose another sheet in this run, and at `place`.
   const file = recorderIn(folder).save('with-view.txt', '---\nservers: 3\nview: inside requests\n---\nrun settled\n');
@@ -24,6 +24,7 @@ export async function makeChoiceScreens(visit: Visit, folder: string): Promise<r
     await visit(choosePace),
     await visit(chooseAddress),
     await visit(turnOffCharacterKeys),
+    await visit(turnOffReportParts),
   ];
   const samples: ScreenSample[] = [];
   for (const sample of made) samples.push({ ...sample, seen: await visit((page) => seenOn(page, sample, folder)) });
@@ -54,6 +55,12 @@ async function turnOffCharacterKeys(page: Page): Promise<Unseen> {
   await pressInHeader(page, 'workbench');
   await (await characterKeysSwitch(page)).uncheck();
   return { kind: 'character keys', link: '', stored: await readStorage(page) };
+}
+
+async function turnOffReportParts(page: Page): Promise<Unseen> {
+  await page.goto('/');
+  for (const part of ['diagram', 'steps']) await (await reportPartBox(page, part)).uncheck();
+  return { kind: 'report parts', link: '', stored: await readStorage(page) };
 }
 
 async function chooseAddress(page: Page): Promise<Unseen> {

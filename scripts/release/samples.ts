@@ -106,6 +106,7 @@ export interface ScreenSample {
     | 'settings'
     | 'pace'
     | 'character keys'
+    | 'report parts'
     | 'public address'
     | 'scenario'
     | 'tool'

@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { FrameLocator, Locator, Page } from '@playwright/test';
+import { openExport } from '../../e2e/export-files';
 import { characterKeysSwitch, dropFile, fillStorage, openFrame, sharedAddress, sharedLink, untilOpened } from './page';
 import type { ScreenSample } from './samples';
 
@@ -46,6 +47,10 @@ export async function seenOn(
       return { explainsEveryStep: (await page.getByTestId('speed').inputValue()) === 'explain' };
     case 'character keys':
       return { areOn: await (await characterKeysSwitch(page)).isChecked() };
+    case 'report parts': {
+      const isTicked = async (part: string): Promise<boolean> => (await reportPartBox(page, part)).isChecked();
+      return { summary: await isTicked('summary'), diagram: await isTicked('diagram'), steps: await isTicked('steps') };
+    }
     case 'public address': {
       await untilOpened(page);
       const { origin, pathname } = await sharedAddress(page);
@@ -115,6 +120,12 @@ const tools: Readonly<Record<string, string>> = {
 };
 
 export const toolLinks: readonly string[] = Object.keys(tools);
+
+export async function reportPartBox(page: Page, part: string): Promise<Locator> {
+  await untilOpened(page);
+  await openExport(page);
+  return page.getByTestId(`export-part-${part}`);
+}
 
 export const codeField = (page: Page): Locator => page.locator('.cm-content');
 

@@ -117,7 +117,7 @@ describe('an exam', () => {
       const texts = new Map(labels.toReversed().map(({ blankKey, text }) => [blankKey, text]));
       expect(texts.size).toBeGreaterThan(5);
       for (const text of texts.values()) {
-        // “ACK 1.1” is also a part of “own ACK 1.1”.
+        // “serves” is also a part of “serves epoch 1”.
         const blanks = [...texts].filter(([, other]) => other.includes(text)).map(([key]) => key);
         expect(await drawn(state, { blanks }, words)).not.toContain(escaped(text));
         expect(await drawn(state, { blanks, isSolution: true }, words)).toContain(escaped(text));
@@ -127,7 +127,9 @@ describe('an exam', () => {
 
   test('numbers its blanks from the top, and keeps the other labels', async () => {
     const { labels } = await pictureOf(crashed);
-    const keys = ['UPTODATE', 'COMMIT 1.1'].map((text) => labels.find((each) => each.text === text).blankKey);
+    const keys = ['UPTODATE', 'PROPOSAL 1.1: create /a'].map(
+      (text) => labels.find((each) => each.text === text).blankKey,
+    );
     const exam = await pictureOf(crashed, { blanks: keys.toReversed() });
     const expected = labels.map(({ blankKey, text }) =>
       keys.includes(blankKey) ? `(${keys.indexOf(blankKey) + 1})` : text,
@@ -165,7 +167,7 @@ describe('an exam', () => {
     for (const text of ['A &amp;', ...chapters.map(({ title }) => t(title))]) expect(svg).not.toContain(text);
     expect(svg).toContain(`>Part 2 · steps ${chapters[1].from + 1}–`);
     const head = textsIn(await drawn(withoutRule, { blanks: 'all' })).slice(0, 3);
-    expect(head).toEqual(['Message diagram', 'With changed rules', 'S1']);
+    expect(head).toEqual(['Message diagram', 'With changed rules', 'at the start']);
     expect(await drawn(withoutRule, { blanks: 'all', isSolution: true })).toContain('Rule off: “');
   });
 });

@@ -52,6 +52,37 @@ it('begins at the first act of the user, and tells all repairs at once', async (
   expect(report).not.toContain('For comparison');
 });
 
+it('has only the chosen parts, and always the starting state', async () => {
+  const player = played('servers: 3', 'write wait kill wait');
+  const signs = {
+    summary: ['<li>', '<h2>The client', '<h2>Invariants'],
+    diagram: ['<svg'],
+    steps: ['what happens', '<pre>'],
+  };
+  for (const [part, own] of Object.entries(signs)) {
+    const html = await reportText(player, 'html', [part]);
+    expect(
+      Object.values(signs)
+        .flat()
+        .filter((sign) => html.includes(sign)),
+    ).toEqual(own);
+    expect(html).toContain('before step');
+  }
+});
+
+it('shows the outcome of each fault in the summary, before any of the next repairs', async () => {
+  const player = played('servers: 5', 'kill wait write wait kill wait restore wait');
+  const [, first, write, second, repair] = (await reportText(player, 'markdown', ['summary'])).split('\n**');
+  expect(first).toMatch(/\| S4 \| LEADING \| epoch 2 \|\n\| S5 \| dead/);
+  expect(second).toMatch(/\| S3 \| LEADING \| epoch 3 .*\n\| S4 \| dead.*\n\| S5 \| dead/);
+  expect(write + repair).not.toContain('|');
+});
+
+it('shows one outcome for faults of the same moment', async () => {
+  const player = played('servers: 5', 'wait', 'crash S4; crash S5; run settled');
+  expect((await reportText(player, 'markdown', ['summary'])).match(/\| after step/g)).toHaveLength(1);
+});
+
 it('says that a participant has aborted, also if it was never asked', async () => {
   const report = await reportText(played('protocol: two-phase-commit', 'split wait write wait restore wait'));
   expect(report.split('| after step').at(-1)).toMatch(/P3 \| aborted/);

@@ -1,5 +1,5 @@
 import type { ProcessId } from '../kernel/ids';
-import type { ProtocolTypes } from '../kernel/protocol';
+import type { Facts, ProtocolTypes } from '../kernel/protocol';
 import type { Sentence } from '../kernel/sentence';
 import type { Step, Trace } from '../kernel/trace';
 import type { World } from '../kernel/world';
@@ -28,6 +28,8 @@ export interface StepContext<P extends ProtocolTypes> {
 /** A few words on the lane of a process: "LEADING", "logs commit", "waits for C". */
 export interface LaneMark extends Sentence {
   readonly kind: 'role' | 'commit' | 'decision' | 'timeout' | 'waiting' | 'note';
+  /** What `giveaways` calls it: usually its rule or milestone. */
+  readonly name?: string;
 }
 
 /** An `ignored` message is faint. A `needless` one is left out, unless it is a refusal. */
@@ -46,6 +48,27 @@ export interface Annotator<P extends ProtocolTypes> {
   /** What follows the name of a process above its lane: "Stock". */
   laneTitle?(kind: P['kind']): Sentence;
   readonly sharedLane?: SharedLane<P>;
+  readonly giveaways?: Giveaways<P> | undefined;
+}
+
+/** Which labels of an exam figure tell the answer to another one. A label with null stands for itself. */
+export interface Giveaways<P extends ProtocolTypes> {
+  ofMessage(message: P['message'], route: Route<P>): Meaning | null;
+  /** An answer to a client has the name `answer`. */
+  ofMark(name: string, values: Facts, context: StepContext<P>): Meaning | null;
+}
+
+export interface Route<P extends ProtocolTypes> {
+  readonly trace: Trace<P>;
+  readonly from: ProcessId;
+  readonly to: ProcessId;
+}
+
+/** Facts by keys that no reader sees, such as `ack 1.1`. A blank hides every label that states or reveals what it states. */
+export interface Meaning {
+  readonly states?: string;
+  /** An answer often reveals its request. A blank for the answer leaves the request, from which students work it out. */
+  readonly reveals?: readonly string[];
 }
 
 /** One lane for all servers, in a run that is about their clients. */

@@ -1,7 +1,6 @@
 import type { Annotator, LaneMark, MessageLabel, Reception, SharedLane } from '../contract/annotator';
 import type { Instant, ProcessId, StepIndex } from '../kernel/ids';
 import type { ProtocolTypes } from '../kernel/protocol';
-import type { Sentence } from '../kernel/sentence';
 import type { Trace } from '../kernel/trace';
 
 /** Who tells whom what in a run. What it says of a step never depends on later steps. */
@@ -33,7 +32,7 @@ export interface ExchangeStep {
 export interface Mark {
   readonly process: ProcessId;
   readonly kind: LaneMark['kind'] | 'request' | 'answer' | 'error' | 'fault' | 'repair';
-  readonly says: Sentence;
+  readonly says: Omit<LaneMark, 'kind'>;
   /** How the lane goes on, if that changes. */
   readonly life?: Life;
   /** It only belongs to a retry, and is folded with it. */

@@ -116,9 +116,11 @@ export function marksOfEffects(
     const { status, error, value } = portrait.outcome(request);
     if (effect.type === 'abandon') marks.push(markOf(process, 'error', 'exchange.noAnswer'));
     else
-      marks.push(
-        markOf(process, status === 'ok' ? 'answer' : 'error', 'exchange.answer', { value: error ?? (value || 'OK') }),
-      );
+      marks.push({
+        process,
+        kind: status === 'ok' ? 'answer' : 'error',
+        says: { name: 'answer', id: 'exchange.answer', values: { value: error ?? (value || 'OK') } },
+      });
   }
   return marks;
 }

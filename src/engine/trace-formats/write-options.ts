@@ -7,6 +7,9 @@ import type { AnyTrace } from '../runs/any-trace';
 import type { SaidNote } from '../story/notes';
 import type { StepRange } from './step-range';
 
+export const reportParts = ['summary', 'diagram', 'steps'] as const;
+export type ReportPart = (typeof reportParts)[number];
+
 export interface WriteOptions {
   readonly title: string;
   readonly words: Translate;
@@ -17,6 +20,8 @@ export interface WriteOptions {
   readonly notes?: readonly SaidNote[];
   /** That of the protocol. Without it, a report gives no reasons. */
   readonly annotator?: Annotator<ProtocolTypes> | undefined;
+  /** What a report has below its title and its starting state. The default is all. */
+  readonly parts?: readonly ReportPart[];
   /** Whether a report folds nothing. */
   readonly hasEveryStep?: boolean;
   /** What the checker says about the run, for a report. */

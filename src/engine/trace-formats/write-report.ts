@@ -4,10 +4,12 @@ import { htmlFile } from './report/html';
 import { markdownOf } from './report/markdown';
 import { titleOf } from './report/opening';
 import { reportOf } from './report/report';
-import type { WriteOptions } from './write-options';
+import { reportParts, type WriteOptions } from './write-options';
 
-export const writeMarkdown = (trace: AnyTrace, entry: ProtocolEntry, options: WriteOptions): Generator<string> =>
-  markdownOf(reportOf({ trace, entry, words: options.words }, options, { hasDiagram: false }));
+export function writeMarkdown(trace: AnyTrace, entry: ProtocolEntry, options: WriteOptions): Generator<string> {
+  const parts = (options.parts ?? reportParts).filter((part) => part !== 'diagram');
+  return markdownOf(reportOf({ trace, entry, words: options.words }, { ...options, parts }));
+}
 
 export function writeHtml(trace: AnyTrace, entry: ProtocolEntry, options: WriteOptions): Generator<string> {
   const { title, words, language = 'en' } = options;

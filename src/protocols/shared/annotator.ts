@@ -11,7 +11,9 @@ import { nameIn } from '../../engine/kernel/world';
 import { type DeedWithFacts, deedsIn, deedTextId, type Manner } from './narration';
 
 /** What the diagram and the report say of the rules and milestones of a protocol, by their names. */
-export interface Annotations<P extends ProtocolTypes> extends Pick<Manner<P>, 'inOrder'> {
+export interface Annotations<P extends ProtocolTypes>
+  extends Pick<Manner<P>, 'inOrder'>,
+    Pick<Annotator<P>, 'giveaways'> {
   /** These leave the text `mark.NAME` on their lane. */
   readonly marks: Readonly<Record<string, LaneMark['kind']>>;
   /** These have a reason with values, `why.NAME`. The reason of any other rule is its general text. */
@@ -65,7 +67,7 @@ export function annotatorOf<P extends ProtocolTypes>(
         const kind = marks[deed.name];
         // The user's code can overrule a decision that the step still records.
         if (kind === undefined || (deed.type === 'rule' && isOverruled(context.step))) return [];
-        return [{ ...say(`${catalogue}.mark.${deed.name}`, deed, context), kind }];
+        return [{ ...say(`${catalogue}.mark.${deed.name}`, deed, context), kind, name: deed.name }];
       });
       // Equal marks are folded as retries, so those of two timers must differ.
       const values = { timer: timerOf(context.step) };
@@ -73,6 +75,7 @@ export function annotatorOf<P extends ProtocolTypes>(
       const hasTimedOut = deeds.length > 0 && annotations.isTimeout(context);
       return [...(hasTimedOut ? [timeout] : []), ...(annotations.moreMarks?.(context) ?? []), ...ofDeeds];
     },
+    giveaways: annotations.giveaways,
     reception: ({ step }) => (hasDeed(step, ignoring) ? 'ignored' : null),
     account(context) {
       const { trace, step } = context;

@@ -46,6 +46,8 @@ export interface PrintedStageProps {
   readonly title: string;
   /** Writes the claim and its reason above the stage. */
   readonly hasClaim?: boolean;
+  /** The scene whose sentence the page shows, which can be older than that of the step. */
+  readonly headline?: Scene | null;
   readonly hasClient?: boolean | undefined;
   /** Only for a picture without a claim. */
   readonly measures?: Measures;
@@ -74,6 +76,7 @@ export function PrintedStage({
   now,
   title,
   hasClaim = false,
+  headline,
   hasClient = false,
   measures = projector,
   markedDisk,
@@ -103,7 +106,7 @@ export function PrintedStage({
     size: sizes.message,
   };
   const { large: all, crowd, heartbeats, losses } = flightsIn(sky, now);
-  const scene = at(run.telling.scenes, sceneAt(run, step));
+  const scene = headline ?? at(run.telling.scenes, sceneAt(run, step));
   const cause = usePlacedCause(scene?.claim.cause, { world, row, places, sizes, story, trace, measures: below });
   // On paper, a message that sinks behind its card would stay half hidden.
   const flying = all.filter((flight) => now <= flight.at);

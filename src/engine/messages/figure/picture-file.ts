@@ -3,19 +3,20 @@ import { drawNames } from '../diagram/lanes';
 import { sizes } from '../diagram/shapes';
 import { drawInParts, type Picture } from './picture';
 import { element, moved, svgElement, writeShape, writeShapes, writeStrip } from './svg';
+import { tableLines } from './table';
 
 const margin = 16;
 
 /** An SVG file that needs no other. `font` is a data URL. */
 export function* pictureFile(
-  { figure, title, head, key, look }: Picture,
+  { figure, title, start, head, key, look }: Picture,
   font?: string | null,
 ): Generator<void, string> {
   const { diagram } = figure;
   // Several parts can have the same long line.
   const behind = new Set<string>();
   const rows: string[] = [];
-  const lines: string[] = [];
+  const lines = [...tableLines(start)];
   for (const part of drawInParts(figure, look)) {
     for (const shape of part.behind) behind.add(writeShape(shape));
     rows.push(...part.rows.map(({ shapes }) => writeShapes(shapes)));

@@ -6,6 +6,8 @@ import type { LaneMembers } from '../diagram/lanes';
 import { type Paint, type Shape, sizes } from '../diagram/shapes';
 import { type Figure, isEvent } from './figure';
 import { drawKey, type Strip } from './key';
+import { givesAway, type LabelFacts, withGiveaways } from './label-facts';
+import { drawTable, type Table } from './table';
 
 /** The labels that an exam leaves out, by their `blankKey`. */
 export type Blanks = 'all' | readonly string[];
@@ -18,6 +20,9 @@ export interface PictureOptions {
   /** Only for a figure with `isExam`. */
   readonly blanks?: Blanks;
   readonly isSolution?: boolean;
+  readonly facts?: LabelFacts;
+  /** The state before its first step. */
+  readonly start?: Table;
 }
 
 export interface Label extends Target {
@@ -28,6 +33,9 @@ export interface Label extends Target {
 export interface Picture {
   readonly figure: Figure;
   readonly title: string;
+  readonly start: Table;
+  readonly facts: LabelFacts;
+  /** The title, the rules that are off, and the starting state. */
   readonly head: Strip;
   readonly key: Strip;
   readonly look: Look;
@@ -43,16 +51,17 @@ export const pictureWidth = (lanes: readonly LaneMembers[]): number => 64 * Math
 
 export function* pictureInParts(figure: Figure, options: PictureOptions): Generator<void, Picture> {
   const { diagram, paints, t, isExam } = figure;
-  const { blanks = [], isSolution = false } = options;
+  const { blanks = [], isSolution = false, facts = new Map(), start = [] } = options;
   const keys = yield* blankKeysOf(figure);
-  const chosen = blanks === 'all' ? keys : new Set(blanks);
+  const offered = new Set([...keys].filter((key) => !facts.get(key)?.isGiven));
+  const chosen = withGiveaways(facts, blanks === 'all' ? [...offered] : blanks.filter((key) => offered.has(key)));
   const numbers = new Map([...keys].filter((key) => chosen.has(key)).map((key, i) => [key, i + 1]));
   const look = { paints, isSolution, blanks: numbers };
   const labels: Label[] = [];
   const used = new Set<Sign>();
   let isEmpty = true;
   for (const { rows } of drawInParts(figure, look)) {
-    labels.push(...labelsIn(rows).filter(({ blankKey }) => keys.has(blankKey)));
+    labels.push(...labelsIn(rows).filter(({ blankKey }) => offered.has(blankKey) || numbers.has(blankKey)));
     for (const sign of rows.flatMap(({ signs }) => signs)) used.add(sign);
     isEmpty &&= !rows.some(isEvent);
     yield;
@@ -62,8 +71,15 @@ export function* pictureInParts(figure: Figure, options: PictureOptions): Genera
   const rulesOff = rulesOffText(options.rules, t);
   // The wording of a rule can hold an answer.
   const warning = rulesOff !== '' && isExam && !isSolution ? t('messages.figure.changedRules') : rulesOff;
-  const head = drawHead(title, warning, diagram.width);
-  return { figure, title, head, key: drawKey(used, diagram.width, t), look, labels, isEmpty };
+  const head = drawHead({ title, warning, start }, diagram.width);
+  return { figure, title, start, facts, head, key: drawKey(used, diagram.width, t), look, labels, isEmpty };
+}
+
+/** The blanks after a click on a label. To restore one is also to restore those that it would give away. */
+export function toggleBlank({ labels, facts }: Picture, blanks: Blanks, key: string): Blanks {
+  const chosen = blanks === 'all' ? [...new Set(labels.map(({ blankKey }) => blankKey))] : blanks;
+  const others = chosen.filter((each) => each !== key && !givesAway(facts.get(key), facts.get(each)?.stated));
+  return others.length < chosen.length ? others : [...chosen, key];
 }
 
 /** In reading order. An exam gives the requests, so a message with the same words cannot be a blank. */
@@ -97,7 +113,10 @@ const labelsIn = (rows: Drawing['rows']): readonly Label[] =>
 
 const titleSize = 17;
 
-function drawHead(title: string, warning: string, width: number): Strip {
+function drawHead(
+  { title, warning, start }: Pick<Picture, 'title' | 'start'> & { readonly warning: string },
+  width: number,
+): Strip {
   const shapes: Shape[] = [];
   let y = 0;
   const write = (whole: string, size: number, fill: Paint): void => {
@@ -109,5 +128,7 @@ function drawHead(title: string, warning: string, width: number): Strip {
   };
   write(title, titleSize, 'ink');
   write(warning, sizes.fontSize, 'bad');
-  return { groups: [{ x: 0, y: 0, shapes }], height: y + 6 };
+  const table = drawTable(start, width);
+  const below = start.length === 0 ? [] : [{ x: 0, y: y + 6, shapes: table.shapes }];
+  return { groups: [{ x: 0, y: 0, shapes }, ...below], height: y + 6 + table.height };
 }

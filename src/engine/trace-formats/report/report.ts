@@ -7,37 +7,45 @@ import { scenarioText } from '../../runs/scenario-text';
 import { withNotes } from '../../story/notes';
 import { tellInParts } from '../../story/telling';
 import { clipped, wholeRun } from '../step-range';
-import type { WriteOptions } from '../write-options';
-import { type Blocks, heading, paragraph, pausing } from './blocks';
+import { reportParts, type WriteOptions } from '../write-options';
+import { type Block, type Blocks, heading, paragraph, pausing } from './blocks';
 import { chaptersWithin } from './chapters-within';
 import { diagramOf } from './diagram';
 import { opening } from './opening';
 import { roomAfter } from './paper';
 import { receiptLists } from './receipt-lists';
 import { isObserved, type ReportedRun } from './reported-run';
-import { summaryOf } from './summary';
-import { episodeList, otherRuns } from './summary-lists';
+import { otherRuns, summaryBlocks } from './summary-lists';
 import { writeChapters } from './write-chapters';
 
 /** The one document about a run. Each block is made when it is read. Steps count from 1, as on the page. */
-export function* reportOf(run: ReportedRun, options: WriteOptions, { hasDiagram = true } = {}): Blocks {
-  const { trace, entry, words } = run;
-  const { title, description, annotator, notes = [], others = [] } = options;
+export function* reportOf(run: ReportedRun, options: WriteOptions): Blocks {
+  const { trace, entry } = run;
+  const { title, description, annotator, notes = [], others = [], parts = reportParts } = options;
   const range = clipped(trace, options.range ?? wholeRun);
   const telling = withNotes(yield* pausing(tellInParts(rewind(trace, range.to), entry.story)), notes);
-  const front = [...opening(run, title, range), ...(description ? [paragraph(description)] : [])];
-  for (const episode of summaryOf(run, telling, range)) {
-    front.push(episodeList(episode, words));
-    yield;
-  }
+  const summary: Block[] = [];
+  if (parts.includes('summary'))
+    for (const block of summaryBlocks(run, telling, range)) {
+      summary.push(block);
+      yield;
+    }
+  // The state at the very end follows the diagram, so that the first page has room for a whole election.
+  const finalState = summary.splice(summary.findLastIndex(({ type }) => type === 'list') + 1);
+  const front = [...opening(run, title, range), ...(description ? [paragraph(description)] : []), ...summary];
   yield* front;
-  if (hasDiagram && !isObserved(run)) yield* diagramOf(run, options, roomAfter(front));
-  yield* pausing(exchangeInParts(trace, entry.portrait, annotator, range.to + 1));
-  yield* writeChapters(run, yield* pausing(chaptersWithin(run, range, notes)), options);
-  yield* receiptLists(run, telling, range);
-  yield* invariants(run, range.to);
-  yield* otherRuns(run, others);
-  if (!isObserved(run)) yield* scenario(run, title);
+  if (parts.includes('diagram') && !isObserved(run)) yield* diagramOf(run, options, roomAfter(front));
+  yield* finalState;
+  if (parts.includes('steps')) {
+    yield* pausing(exchangeInParts(trace, entry.portrait, annotator, range.to + 1));
+    yield* writeChapters(run, yield* pausing(chaptersWithin(run, range, notes)), options);
+  }
+  if (parts.includes('summary')) {
+    yield* receiptLists(run, telling, range);
+    yield* invariants(run, range.to);
+    yield* otherRuns(run, others);
+  }
+  if (parts.includes('steps') && !isObserved(run)) yield* scenario(run, title);
 }
 
 /** An invariant that broke before the range does not hold in it. */

@@ -1,5 +1,6 @@
 import { isToken, type LogEntry, type LogRow, type Logs, type Place } from '../../contract/story';
 import type { Translate } from '../../i18n/translator';
+import { worldAt } from '../../kernel/run';
 import { nameIn } from '../../kernel/world';
 import type { AnyWorld } from '../../runs/any-trace';
 import { describePart } from '../../story/describe-disk';
@@ -8,10 +9,18 @@ import { facesIn, plainFace } from '../../story/faces-in';
 import { type Block, type RichText, spansOf } from './blocks';
 import type { ReportedRun } from './reported-run';
 
+/** How many of the last entries of a log are shown. */
+interface LogDetail {
+  readonly most: number;
+  /** Older entries have only their labels, once they are committed. */
+  readonly inFull: number;
+  /** What stands for an empty log. */
+  readonly empty?: string;
+}
+
 /** A log is repeated after each chapter, so only its end is. */
-const mostEntries = 16;
-/** Older entries have only their labels, once they are committed. */
-const entriesInFull = 2;
+const logEnd: LogDetail = { most: 16, inFull: 2 };
+const wholeLog: LogDetail = { most: Number.POSITIVE_INFINITY, inFull: Number.POSITIVE_INFINITY };
 
 interface Column {
   readonly title: string;
@@ -19,7 +28,10 @@ interface Column {
   readonly cells: readonly RichText[];
 }
 
-/** The state of each process. Those that are alike share a row. */
+export const stateAfter = (run: ReportedRun, step: number): readonly Block[] =>
+  stateTable(run, worldAt(run.trace, step), run.words('export.report.after', { step: String(step + 1) }));
+
+/** The state of each process. */
 export function stateTable(run: ReportedRun, world: AnyWorld, title: string): readonly Block[] {
   const { trace, entry, words } = run;
   const faces = facesIn(world, entry.story, trace);
@@ -28,22 +40,25 @@ export function stateTable(run: ReportedRun, world: AnyWorld, title: string): re
     const { title, lines = [] } = plainFace(place);
     return listed([...new Set(statusParts(place, words, { title, ...faces[i], lines }))], words);
   });
-  const columns = filled([
-    { title: words('export.report.state'), cells: states },
-    ...diskColumns(run, world, mostEntries),
-  ]);
+  const columns = [{ title: words('export.report.state'), cells: states }, ...diskColumns(run, world, logEnd)];
+  return processTable(run, title, columns);
+}
+
+/** Processes that are alike share a row, and empty columns are left out. */
+export function processTable({ trace, words }: ReportedRun, title: string, all: readonly Column[]): readonly Block[] {
+  const columns = filled(all);
   const alike = new Map<string, { readonly names: readonly string[]; readonly cells: readonly RichText[] }>();
-  for (const [i, { id }] of world.processes.entries()) {
+  for (const [i, { name }] of trace.setup.processes.entries()) {
     const cells = cellsAt(columns, i);
     const key = JSON.stringify(cells);
-    alike.set(key, { names: [...(alike.get(key)?.names ?? []), nameIn(world, id)], cells });
+    alike.set(key, { names: [...(alike.get(key)?.names ?? []), name], cells });
   }
   return [headOf(title, columns), ...[...alike.values()].map(({ names, cells }) => row(listed(names, words), cells))];
 }
 
 /** A row for each disk, with its whole log. */
 export function diskTable(run: ReportedRun, world: AnyWorld, title: string): readonly Block[] {
-  const columns = filled(diskColumns(run, world, Number.POSITIVE_INFINITY));
+  const columns = filled(diskColumns(run, world, wholeLog));
   const rows = world.processes.flatMap(({ id }, i) =>
     isAnyFilled(cellsAt(columns, i)) ? row(nameIn(world, id), cellsAt(columns, i)) : [],
   );
@@ -62,9 +77,9 @@ const headOf = (title: string, columns: readonly Column[]): Block => ({
   numberColumns: 0,
 });
 const row = (name: string, cells: readonly RichText[]): Block => ({ type: 'row', cells: [name, ...cells] });
-const listed = (parts: readonly string[], words: Translate): string => words('story.plain', { text: parts });
+export const listed = (parts: readonly string[], words: Translate): string => words('story.plain', { text: parts });
 
-function diskColumns(run: ReportedRun, world: AnyWorld, most: number): readonly Column[] {
+export function diskColumns(run: ReportedRun, world: AnyWorld, detail: LogDetail): readonly Column[] {
   const { entry, words } = run;
   const places = placesIn(run, world);
   const logs = entry.story.logs?.(world);
@@ -77,7 +92,7 @@ function diskColumns(run: ReportedRun, world: AnyWorld, most: number): readonly 
     ),
   );
   const log = logs
-    ? logColumn(logs, world, most, words)
+    ? logColumn(logs, world, detail, words)
     : { title: words('export.report.log'), cells: places.map((place) => recordsText(place, words)) };
   return [{ title: words('export.report.disk'), cells: disks }, log];
 }
@@ -90,24 +105,30 @@ function recordsText({ cells, earlier }: Place, words: Translate): string {
   return listed(earlier > 0 ? ['…', ...records] : records, words);
 }
 
-function logColumn({ rows, labelId, committedName }: Logs, world: AnyWorld, most: number, words: Translate): Column {
+function logColumn(
+  { rows, labelId, committedName }: Logs,
+  world: AnyWorld,
+  detail: LogDetail,
+  words: Translate,
+): Column {
   const hasBold = rows.some(({ entries }) => entries.some((entry) => entry?.committed));
   const label = words(labelId, { label: '' }).trim();
   return {
     title: words('export.report.entries', { label, hasBold, committed: words(committedName) }),
     cells: world.processes.map(({ id }) => {
       const log = rows.find((each) => each.id === id);
-      return log ? logText(log, most, words) : '';
+      return log ? logText(log, detail, words) : '';
     }),
   };
 }
 
 /** Committed entries are bold, and a hole is a dash. */
-function logText({ snapshot, entries }: LogRow, most: number, words: Translate): RichText {
+function logText({ snapshot, entries }: LogRow, { most, inFull, empty = '' }: LogDetail, words: Translate): RichText {
   const shown = entries.filter((entry) => entry?.where !== 'missing');
+  if (shown.length === 0 && !snapshot) return empty;
   const texts = shown.slice(-most).map((entry, i, all) => {
     if (entry === null) return { text: '–', isBold: false };
-    const isOld = Number.isFinite(most) && entry.committed && i < all.length - entriesInFull;
+    const isOld = entry.committed && i < all.length - inFull;
     return { text: isOld ? entry.label : entryText(entry, words), isBold: entry.committed };
   });
   return [

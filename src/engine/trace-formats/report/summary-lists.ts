@@ -1,10 +1,14 @@
+import type { ProtocolTypes } from '../../kernel/protocol';
+import type { Step } from '../../kernel/trace';
+import { at } from '../../kernel/vector';
 import { withNotes } from '../../story/notes';
 import { rulesOffText } from '../../story/rules-off';
-import { tellInParts } from '../../story/telling';
-import { clipped, wholeRun } from '../step-range';
+import { type Telling, tellInParts } from '../../story/telling';
+import { clipped, type StepRange, wholeRun } from '../step-range';
 import type { OtherRun } from '../write-options';
 import { type Block, type Blocks, heading, pausing, type RichText } from './blocks';
 import type { ReportedRun } from './reported-run';
+import { stateAfter } from './state-table';
 import { type Episode, type SummaryLine, sentencesText, summaryOf } from './summary';
 
 type Words = ReportedRun['words'];
@@ -12,8 +16,35 @@ type Words = ReportedRun['words'];
 /** Rivals can duel for thousands of steps. */
 const mostLines = 24;
 
-/** An act with its key sentences. */
-export const episodeList = ({ act, lines }: Episode, words: Words): Block => ({
+/** The acts with their key sentences. Each fault also has the state that it has led to when the next act comes. */
+export function* summaryBlocks(run: ReportedRun, telling: Telling, range: StepRange): Generator<Block> {
+  const episodes = summaryOf(run, telling, range);
+  let hasOpenFault = false;
+  for (const [i, episode] of episodes.entries()) {
+    yield episodeList(episode, run.words);
+    const { act } = episode;
+    const next = episodes[i + 1]?.act;
+    const end = next ? firstOfActs(run, next.step) - 1 : range.to;
+    hasOpenFault ||= act?.isFault === true;
+    // Acts of the same moment have one outcome.
+    if (!act || !hasOpenFault || (next && end < act.step)) continue;
+    yield* stateAfter(run, end);
+    hasOpenFault = false;
+  }
+}
+
+/** One sentence can tell several acts in a row, such as all repairs at once, and then has the step of the last. */
+function firstOfActs({ trace }: ReportedRun, last: number): number {
+  let first = last;
+  while (isSameMoment(at(trace.steps, first - 1), at(trace.steps, first))) first--;
+  return first;
+}
+
+/** No two steps share an instant. */
+const isSameMoment = (earlier?: Step<ProtocolTypes>, later?: Step<ProtocolTypes>): boolean =>
+  earlier?.occurrence.type === 'act' && later !== undefined && later.at - earlier.at <= 1;
+
+const episodeList = ({ act, lines }: Episode, words: Words): Block => ({
   type: 'list',
   lead: act ? sentencesText([act.says, act.because], words) : '',
   items: itemsOf(lines, words),

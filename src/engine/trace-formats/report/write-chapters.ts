@@ -1,4 +1,4 @@
-import { isSave, worldAt } from '../../kernel/run';
+import { isSave } from '../../kernel/run';
 import { slice } from '../../kernel/vector';
 import { exchangeOf } from '../../messages/exchange';
 import type { FoldReason } from '../../messages/exchange-types';
@@ -7,14 +7,14 @@ import type { ChapterRange } from '../chapter-ranges';
 import type { WriteOptions } from '../write-options';
 import { type Block, type Blocks, heading, paragraph } from './blocks';
 import { isObserved, type ReportedRun } from './reported-run';
-import { stateTable } from './state-table';
+import { stateAfter } from './state-table';
 import { merged, rowBlock, type StepRow, stepRow } from './step-row';
 
 const columns = ['step', 'time', 'who', 'what', 'why', 'sends'];
 
 /** Each chapter has its steps, the number of folded ones, and the state at its end. One without a row joins the next. */
 export function* writeChapters(run: ReportedRun, chapters: readonly ChapterRange[], options: WriteOptions): Blocks {
-  const { trace, words } = run;
+  const { words } = run;
   const titles = columns.map((id) => words(`export.report.${id}`));
   const head: Block = { type: 'tableHead', titles, numberColumns: 2 };
   const folded = new Map<FoldReason, number>();
@@ -37,7 +37,7 @@ export function* writeChapters(run: ReportedRun, chapters: readonly ChapterRange
     const kinds = [...folded].map(([reason, count]) => words('export.report.fold', { reason, count }));
     folded.clear();
     if (kinds.length > 0) yield paragraph(words('export.report.folded', { kinds }));
-    yield* stateTable(run, worldAt(trace, chapter.to), words('export.report.after', { step: String(chapter.to + 1) }));
+    yield* stateAfter(run, chapter.to);
   }
 }
 

@@ -3,6 +3,7 @@ import { chooseLanes } from '../../../engine/messages/choose-lanes';
 import { stagePaints } from '../../../engine/messages/diagram/stage-paints';
 import { exchangeInParts } from '../../../engine/messages/exchange-in-parts';
 import { figureInParts } from '../../../engine/messages/figure/figure';
+import { labelFactsInParts } from '../../../engine/messages/figure/label-facts';
 import {
   type Blanks,
   hasAnyBlank,
@@ -12,6 +13,7 @@ import {
 } from '../../../engine/messages/figure/picture';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { chapterRanges } from '../../../engine/trace-formats/chapter-ranges';
+import { examStart } from '../../../engine/trace-formats/exam-start';
 import type { StepRange } from '../../../engine/trace-formats/step-range';
 import type { PlayerState } from '../../../state/player/contract';
 import { toldRun } from '../../../state/player/story/told-run';
@@ -49,5 +51,7 @@ export async function messagePicture(
     isExam: hasAnyBlank(wish.blanks),
   };
   const figure = await inParts(figureInParts(exchange, options), signal);
-  return inParts(pictureInParts(figure, { ...wish, rules: { portrait, setup: trace.setup } }), signal);
+  const facts = await inParts(labelFactsInParts(exchange, figure, annotator?.giveaways), signal);
+  const start = options.isExam ? examStart({ trace, entry: state.entry, words: t }, exchange, range.from) : [];
+  return inParts(pictureInParts(figure, { ...wish, facts, start, rules: { portrait, setup: trace.setup } }), signal);
 }

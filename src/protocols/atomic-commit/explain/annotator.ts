@@ -10,6 +10,7 @@ import { stableOf } from '../model/processes';
 import { decisionIn, hasRecord, type LogRecord, type RecordType } from '../model/records';
 import type { AtomicCommit } from '../model/state';
 import { isTwoPhase } from '../model/variants';
+import { giveaways } from './giveaways';
 import { portrait } from './portrait';
 
 type Context = StepContext<AtomicCommit>;
@@ -51,6 +52,7 @@ export const annotator: Annotator<AtomicCommit> = annotatorOf(portrait, {
     'backup-elected': ['backupElected'],
   },
   isTimeout: ({ step }) => ![null, 'send'].includes(timerOf(step)),
+  giveaways,
   moreFacts,
   moreMarks: (context) => [
     ...savedRecords(context).map((record) => decisionMark('logs', { record })),
@@ -88,6 +90,7 @@ function partIn(context: Context): 'unasked' | 'unknown' | 'decided' {
 
 const decisionMark = (id: string, values: Facts): LaneMark => ({
   kind: 'decision',
+  name: id,
   id: `atomic-commit.mark.${id}`,
   values,
 });

@@ -11,6 +11,7 @@ import type { MultiPaxos } from '../model/multi/state';
 import type { Paxos } from '../model/state';
 import { portrait as commitPortrait } from './commit/portrait';
 import { portrait as fastPortrait } from './fast/portrait';
+import { basicGiveaways, commitGiveaways, multiGiveaways } from './giveaways';
 import { portrait as multiPortrait } from './multi/portrait';
 import { portrait } from './portrait';
 
@@ -60,11 +61,22 @@ const common = {
   moreFacts: comparedPromise,
 } satisfies Annotations<Paxos>;
 
-export const basicAnnotator: Annotator<Paxos> = annotatorOf(portrait, { ...common, moreFacts: proposerFacts });
-export const fastAnnotator: Annotator<FastPaxos> = annotatorOf(fastPortrait, { ...common, moreFacts: proposerFacts });
-export const commitAnnotator: Annotator<PaxosCommit> = annotatorOf(commitPortrait, common);
+export const basicAnnotator: Annotator<Paxos> = annotatorOf(portrait, {
+  ...common,
+  giveaways: basicGiveaways(),
+  moreFacts: proposerFacts,
+});
+export const fastAnnotator: Annotator<FastPaxos> = annotatorOf(fastPortrait, {
+  ...common,
+  giveaways: basicGiveaways(),
+  moreFacts: proposerFacts,
+});
+export const commitAnnotator: Annotator<PaxosCommit> = annotatorOf(commitPortrait, {
+  ...common,
+  giveaways: commitGiveaways,
+});
 export const multiAnnotator: Annotator<MultiPaxos> = {
-  ...annotatorOf(multiPortrait, { ...common, moreMarks: learnedSlots }),
+  ...annotatorOf(multiPortrait, { ...common, giveaways: multiGiveaways, moreMarks: learnedSlots }),
   /** A heartbeat is news if it announces a leader or a chosen slot. */
   isNews(context, message, to) {
     if (message.type !== 'Heartbeat') return false;
@@ -83,7 +95,9 @@ function learnedSlots(context: StepContext<MultiPaxos>): readonly LaneMark[] {
   const before = processOf(context.before(), process);
   const { open } = written.stable.slots;
   const hasLearned = isRunning(before) && before.state.context.stable.slots.open < open;
-  return hasLearned ? [{ kind: 'commit', id: 'paxos.mark.chosenUpTo', values: { slot: open - 1 } }] : [];
+  return hasLearned
+    ? [{ kind: 'commit', name: 'chosenUpTo', id: 'paxos.mark.chosenUpTo', values: { slot: open - 1 } }]
+    : [];
 }
 
 /** The pause before the next ballot uses the same timer as the wait for answers. */

@@ -8,6 +8,7 @@ import type { DeedWithFacts } from '../../shared/narration';
 import type { RaftMessage } from '../model/messages';
 import type { Raft, RaftContext } from '../model/state';
 import { contextOf } from './cluster';
+import { giveaways } from './giveaways';
 import { indexRange } from './label';
 import { inOrder, portrait } from './portrait';
 
@@ -53,6 +54,7 @@ export const annotator: Annotator<Raft> = {
     moreMarks: endOfCampaign,
   }),
   isNews,
+  giveaways,
 };
 
 function moreFacts({ name, facts }: DeedWithFacts, { step }: StepContext<Raft>): Facts {

@@ -2,6 +2,7 @@ import type { Annotator } from '../../../engine/contract/annotator';
 import { timerOf } from '../../../engine/kernel/step-event';
 import { annotatorOf } from '../../shared/annotator';
 import type { Shop } from '../model/state';
+import { giveaways } from './giveaways';
 import { portrait } from './portrait';
 import { say } from './situation';
 
@@ -33,4 +34,4 @@ const annotations = annotatorOf(portrait, {
   isTimeout: ({ step }) => timerOf(step) !== null,
 });
 
-export const annotator: Annotator<Shop> = { ...annotations, laneTitle: (kind) => say(`story.face.${kind}`) };
+export const annotator: Annotator<Shop> = { ...annotations, giveaways, laneTitle: (kind) => say(`story.face.${kind}`) };

@@ -12,6 +12,7 @@ import { reception } from '../../zookeeper/explain/annotator/reception';
 import type { ServerStep } from '../../zookeeper/explain/annotator/server-step';
 import type { ZooKeeper } from '../../zookeeper/model/state';
 import type { Service } from '../model/state';
+import { giveaways } from './giveaways';
 import { hasLost, ownerOf, withoutZeros } from './overview';
 import { portrait } from './portrait';
 import { recipeIn, say, shown } from './story/say';
@@ -26,6 +27,7 @@ export const annotator: Annotator<Service> = {
   ],
   reception: (context) => reception(asServer(context)),
   account,
+  giveaways,
   sharedLane: { name: 'ZK', isServer: (kind) => kind !== 'client', suits: ({ words }) => words[0] === 'recipe' },
 };
 
@@ -52,7 +54,7 @@ const kinds: MarkKinds = {
 function markOf(context: ServiceStep, { name, facts }: DeedWithFacts): LaneMark | null {
   if (name === 'shows') {
     const { key, value } = shown({ key: String(facts.key), value: String(facts.value) });
-    return { ...say(`stance.shows.${key}`, { value }), kind: key === 'waits' ? 'waiting' : 'note' };
+    return { ...say(`stance.shows.${key}`, { value }), name, kind: key === 'waits' ? 'waiting' : 'note' };
   }
   const kind = kinds[name];
   return kind === undefined ? null : mark(kind, name, valuesOf(context, facts));

@@ -1,7 +1,7 @@
 import { type JSX, useEffect, useState } from 'react';
 import { useWords } from '../../../../engine/i18n/use-words';
 import type { Sentence } from '../../../../engine/kernel/sentence';
-import { type Blanks, hasAnyBlank, type Picture } from '../../../../engine/messages/figure/picture';
+import { type Blanks, hasAnyBlank, type Picture, toggleBlank } from '../../../../engine/messages/figure/picture';
 import { Button, Check } from '../../../../ui/controls';
 import { DiagramPreview } from './diagram-preview';
 import { makeDiagram, pngProblem } from './make-diagram';
@@ -15,11 +15,6 @@ export function DiagramPanel({ source, settings, change }: SettingsFieldsProps &
   const { picture, problem, madeWith } = useDiagram(source, settings);
   const { blanks, isSolution } = settings;
   const choose = (next: Blanks): void => change({ blanks: next, isSolution: isSolution && hasAnyBlank(next) });
-  const toggle = (key: string): void => {
-    const keys = new Set(blanks === 'all' ? picture?.labels.map(({ blankKey }) => blankKey) : blanks);
-    if (!keys.delete(key)) keys.add(key);
-    choose([...keys]);
-  };
   return (
     <>
       <div className="field-row">
@@ -43,7 +38,7 @@ export function DiagramPanel({ source, settings, change }: SettingsFieldsProps &
       </div>
       <div className="export-diagram" data-testid="export-preview" aria-busy={madeWith !== settings}>
         <p role="status">{problem && t(problem)}</p>
-        {picture && <DiagramPreview picture={picture} toggle={toggle} />}
+        {picture && <DiagramPreview picture={picture} toggle={(key) => choose(toggleBlank(picture, blanks, key))} />}
       </div>
     </>
   );

@@ -3,7 +3,7 @@ import { useWords } from '../../../../engine/i18n/use-words';
 import { currentTrace } from '../../../../engine/runs/selectors';
 import type { ViewName } from '../../../../engine/story/view-facts';
 import { momentsIn } from '../../../../state/page/compare/lock-step';
-import { showsAllOutcomes, showsCrashPanel } from '../../../../state/page/crash-panel';
+import { showsCrashPanel } from '../../../../state/page/crash-panel';
 import { usePage, usePageStore } from '../../../../state/page/use-page';
 import type { PlayerState } from '../../../../state/player/contract';
 import { usePlayerStore } from '../../../../state/player/use-player';
@@ -18,6 +18,7 @@ import { PicturePanel } from './picture-panel';
 import { firstOwnAct } from './report-options';
 import { ReportPanel } from './report-panel';
 import type { ExportSettings } from './settings';
+import { storedParts } from './stored-parts';
 import { type Exporter, useExport } from './use-export';
 import './export-dialog.css';
 
@@ -65,11 +66,11 @@ function settingsAtFirst(state: PlayerState, view: ViewName | 'crash-points'): O
   return {
     firstAct: firstOwnAct(state),
     title: null,
+    parts: storedParts(),
     hasEveryStep: false,
     from: 1,
     to: Math.max(1, currentTrace(state).steps.length),
-    // The figure of the crash points has all outcomes, which the user may still want to guess.
-    figure: view === 'crash-points' && !showsAllOutcomes() ? 'screen' : view,
+    figure: 'screen',
     blanks: [],
     isSolution: false,
     view,

@@ -44,6 +44,7 @@ export async function makeFile(kind: ExportKind, settings: ExportSettings, sourc
   const base = `ensemble-${fileNameOf(state)}`;
   if (kind === 'scenario') return fileOf(`${base}.txt`, [exportedText(state)], 'text/plain');
   if (range === null) return refused('range');
+  if (kind === 'markdown' && settings.parts.every((part) => part === 'diagram')) return refused('noText');
   const isWhole = settings.range === 'whole';
   const stem = isWhole ? base : `${base}.${range.from + 1}-${range.to + 1}`;
   if (isPicture(kind)) return makePicture(kind, { settings, source, range, base, stem }, work);

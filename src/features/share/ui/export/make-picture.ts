@@ -7,6 +7,7 @@ import { htmlOf } from '../../../../engine/trace-formats/report/html';
 import { paper } from '../../../../engine/trace-formats/report/paper';
 import { type StepRange, wholeRun } from '../../../../engine/trace-formats/step-range';
 import { showsAllOutcomes } from '../../../../state/page/crash-panel';
+import { headlineScene } from '../../../../state/player/story/played-run';
 import { toldRun } from '../../../../state/player/story/told-run';
 import { offeredViews, views } from '../../../../ui/band/views';
 import { offersClient } from '../../../../ui/client/offers-client';
@@ -92,7 +93,7 @@ async function makeStill(
   const name = hasRange(figure) ? stem : `${base}.step-${state.step + 1}`;
   if (figure === 'screen') {
     const paint = pictures.stagePainter(
-      partOf(source),
+      { ...partOf(source), headline: headlineScene(state) },
       { ...look, width: widths[0], View: await viewFor(state) },
       easel,
     );

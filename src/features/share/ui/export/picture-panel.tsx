@@ -27,10 +27,10 @@ export function PicturePanel({
             data-testid="export-figure"
             value={figure}
             values={[
+              'screen',
               ...offeredViews(entry),
               ...(entry.crashPoints ? ['crash-points' as const] : []),
               'cards',
-              'screen',
             ]}
             say={(each) => figureName(each, t)}
             choose={(each) => change({ figure: each })}

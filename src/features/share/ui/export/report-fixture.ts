@@ -1,16 +1,21 @@
 import { createTranslator } from '../../../../engine/i18n/translator';
 import { currentTrace } from '../../../../engine/runs/selectors';
+import { type ReportPart, reportParts } from '../../../../engine/trace-formats/write-options';
 import { writeRun } from '../../../../engine/trace-formats/write-run';
 import { createPage } from '../../../../state/page/create-page';
 import type { PlayerStore } from '../../../../state/player/contract';
 import { firstOwnAct, reportOptions } from './report-options';
 
 /** The report with which Export opens. */
-export async function reportText(player: PlayerStore, format: 'markdown' | 'html' = 'markdown'): Promise<string> {
+export async function reportText(
+  player: PlayerStore,
+  format: 'markdown' | 'html' = 'markdown',
+  parts: readonly ReportPart[] = reportParts,
+): Promise<string> {
   const state = player.getState();
   const trace = currentTrace(state);
   const shown = { state, where: createPage(player).getState().where, t: createTranslator(state.language) };
   const range = { from: firstOwnAct(state) ?? 0, to: trace.steps.length - 1 };
-  const options = await reportOptions(shown, { title: null, hasEveryStep: false }, range);
+  const options = await reportOptions(shown, { title: null, parts, hasEveryStep: false }, range);
   return [...writeRun(format, trace, state.entry, options)].join('');
 }

@@ -26,7 +26,7 @@ interface ShownRun {
 /** What the page knows about a run, beyond its trace. */
 export async function reportOptions(
   shown: ShownRun,
-  { title, hasEveryStep }: Pick<ExportSettings, 'title' | 'hasEveryStep'>,
+  { title, parts, hasEveryStep }: Pick<ExportSettings, 'title' | 'parts' | 'hasEveryStep'>,
   range: StepRange,
 ): Promise<WriteOptions> {
   const { state, where, t } = shown;
@@ -39,6 +39,7 @@ export async function reportOptions(
     range,
     notes,
     annotator: await entry.annotator?.(),
+    parts,
     hasEveryStep,
     laneChoice: laneChoiceOf(trace.setup),
     others: [...runBeside(shown), ...sequelsOf(where), ...otherBranches(state, t)],

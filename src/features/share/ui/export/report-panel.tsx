@@ -5,9 +5,10 @@ import { currentTrace } from '../../../../engine/runs/selectors';
 import { htmlOf } from '../../../../engine/trace-formats/report/html';
 import { reportStyles } from '../../../../engine/trace-formats/report/paper';
 import { isOneFile } from '../../../../state/page/one-file';
-import { Button, Check, Field, Input } from '../../../../ui/controls';
+import { Button, Field, Input } from '../../../../ui/controls';
 import { usePrint } from '../../../../ui/hooks/use-print';
 import { ExportButton } from './format-list';
+import { PartFields } from './part-fields';
 import { reportTitle } from './report-options';
 import { type ExportSettings, rangeOf } from './settings';
 import { RangeFields, type SettingsFieldsProps } from './settings-fields';
@@ -52,15 +53,8 @@ export function ReportPanel({ exporter, ...fields }: ReportPanelProps): JSX.Elem
         </div>
       </div>
       {printed === settings && <PrintJob source={source} settings={settings} done={done} />}
-      <RangeFields {...fields}>
-        <Check
-          data-testid="export-every-step"
-          checked={settings.hasEveryStep}
-          onChange={({ target }) => change({ hasEveryStep: target.checked })}
-        >
-          {t('export.everyStep')}
-        </Check>
-      </RangeFields>
+      <RangeFields {...fields} />
+      <PartFields {...fields} />
       <div className="export-report" data-testid="export-report" aria-busy={status === 'busy'}>
         <Report blocks={blocks} />
       </div>

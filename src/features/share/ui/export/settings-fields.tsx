@@ -1,4 +1,4 @@
-import type { JSX, PropsWithChildren } from 'react';
+import type { JSX } from 'react';
 import { useWords } from '../../../../engine/i18n/use-words';
 import { currentTrace } from '../../../../engine/runs/selectors';
 import { chapterRanges } from '../../../../engine/trace-formats/chapter-ranges';
@@ -55,7 +55,7 @@ export function LookFields({
 }
 
 /** Which steps to export. */
-export function RangeFields({ settings, change, children }: PropsWithChildren<SettingsFieldsProps>): JSX.Element {
+export function RangeFields({ settings, change }: SettingsFieldsProps): JSX.Element {
   const t = useWords();
   const trace = useStoredRun(currentTrace);
   const step = useStoredRun((state) => state.step);
@@ -121,7 +121,6 @@ export function RangeFields({ settings, change, children }: PropsWithChildren<Se
           ))}
         </div>
       )}
-      {children}
       <p className="hint" role="status" data-testid="export-range-note">
         {(range === null || settings.range !== 'whole') &&
           t(range === null ? 'export.problem.range' : 'export.range.note', values)}

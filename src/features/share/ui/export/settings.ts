@@ -3,6 +3,7 @@ import type { Blanks } from '../../../../engine/messages/figure/picture';
 import type { AnyTrace } from '../../../../engine/runs/any-trace';
 import { factsOfView, isViewName, type ViewName } from '../../../../engine/story/view-facts';
 import type { StepRange } from '../../../../engine/trace-formats/step-range';
+import type { ReportPart } from '../../../../engine/trace-formats/write-options';
 
 export const rangeTypes = ['own', 'whole', 'chapter', 'steps'] as const;
 export const widths = [960, 1280, 1920] as const;
@@ -33,6 +34,7 @@ export interface ExportSettings {
   readonly isSolution: boolean;
   /** Of the report and the diagram. Null until the user edits it. */
   readonly title: string | null;
+  readonly parts: readonly ReportPart[];
   /** Whether the report folds nothing. */
   readonly hasEveryStep: boolean;
   /** What pictures have below the stage. */

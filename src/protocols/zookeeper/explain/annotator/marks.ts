@@ -34,6 +34,7 @@ export function marks(context: ServerStep): readonly LaneMark[] {
 
 export const mark = (kind: LaneMark['kind'], key: string, values: Facts): LaneMark => ({
   kind,
+  name: key,
   id: `zookeeper.mark.${key}`,
   values,
 });

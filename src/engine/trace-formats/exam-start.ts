@@ -1,0 +1,49 @@
+import { worldAt } from '../kernel/run';
+import { toArray } from '../kernel/vector';
+import type { Exchange } from '../messages/exchange-types';
+import type { Table } from '../messages/figure/table';
+import { facesIn } from '../story/faces-in';
+import { requestLabel } from '../story/request-label';
+import { printableLine } from '../text/printable';
+import { type Block, spansOf } from './report/blocks';
+import type { ReportedRun } from './report/reported-run';
+import { diskColumns, listed, processTable } from './report/state-table';
+
+const mostEntries = 40;
+
+/**
+ * What a student needs to know before the step `first`: roles, disks, logs, cut links and open requests.
+ * It leaves out the rest of a card, such as its vote or what it waits for, because that announces its next message.
+ */
+export function examStart(run: ReportedRun, { steps }: Exchange, first: number): Table {
+  // Processes get their roles when they start, which the diagram folds unless it is worth a blank.
+  const from =
+    first > 0
+      ? first
+      : Math.max(
+          0,
+          steps.findIndex(({ folded }) => folded === null),
+        );
+  const { trace, entry, words } = run;
+  const { processes } = trace.setup;
+  const world = worldAt(trace, from - 1);
+  const open = toArray(world.requests).filter(({ outcome }) => outcome === null);
+  const roles = facesIn(world, entry.story, trace).map(({ title }) => (title && from > 0 ? words(title) : ''));
+  const cuts = world.links.map((links) => processes.filter((_, i) => links[i]?.cut).map(({ name }) => name));
+  const requests = processes.map(({ id }) =>
+    open.filter(({ target }) => target === id).map(({ request }) => words(requestLabel(entry.portrait, request))),
+  );
+  const title = words(from === 0 ? 'export.report.atStart' : 'export.report.before', { step: String(from + 1) });
+  return processTable(run, title, [
+    { title: words('export.report.state'), cells: roles },
+    ...diskColumns(run, world, { most: mostEntries, inFull: mostEntries, empty: words('export.exam.empty') }),
+    { title: words('export.exam.cuts'), cells: cuts.map((names) => listed(names, words)) },
+    { title: words('export.exam.requests'), cells: requests.map((texts) => listed(texts, words)) },
+  ]).map(cellsOf);
+}
+
+function cellsOf(block: Block): Table[number] {
+  if (block.type === 'tableHead') return block.titles.map((text) => [{ text, isBold: true }]);
+  const cells = block.type === 'row' ? block.cells : [];
+  return cells.map((cell) => spansOf(cell).map(({ text, isBold }) => ({ text: printableLine(text), isBold })));
+}
