@@ -63,7 +63,7 @@ test('two students do the votes of a lecture offline, and a later edit changes n
   await page.evaluate(() => void Object.assign(window, { print: () => undefined }));
   await click(page, 'study-print');
   await expect(page.getByTestId('study-printed').locator('> ol')).toContainText(/\(B\) It waits.*A Yes binds P1/);
-  await expect(page.locator('.lesson-printed')).not.toContainText(/blocked|binds/);
+  await expect(page.locator('.lesson-printed')).not.toContainText(/blocked|binds|promise/);
 
   const phone = await browser.newPage({ ...upright, offline: true, reducedMotion: 'reduce' });
   const [task, options] = [phone.getByTestId('homework-stop'), phone.getByTestId('study-option')];
@@ -105,5 +105,5 @@ test('two students do the votes of a lecture offline, and a later edit changes n
   await expect
     .poll(() => gradeRows(page))
     .toEqual([expect.stringContaining('Ann Lee ✓ ✓ 2'), expect.stringContaining('Bob Ray ✓ ✗ 1')]);
-  await expect(page.locator('.study-tasks > li').nth(1)).toContainText(/The answer: \(B\) It waits.*It aborts/);
+  await expect(page.locator('.study-tasks > li').nth(1)).toContainText(/Bob Ray.*It aborts.*It waits/);
 });

@@ -145,9 +145,7 @@ function FromMoment({ progress, shown, last, now }: Playhead): JSX.Element {
               data-testid="lecture-fault-question"
               onClick={() => take(atFault.stop, editing.at)}
             >
-              <span>
-                {t('lecture.offers.atFault')} <small>{atFault.fault}</small>
-              </span>
+              {t('lecture.offers.atFault', { fault: atFault.fault })}
             </button>
           )}
         </div>

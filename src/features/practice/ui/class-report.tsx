@@ -9,7 +9,7 @@ import type { SortedCodes } from '../model/sort-codes';
 import { gradesIn } from './files';
 import { useLibraryFor } from './library-for';
 import { OpenFiles } from './open-files';
-import { OwnOption, TaskTitle } from './own/own-task';
+import { TaskTitle } from './own/own-task';
 import { fileName } from './save-data';
 import { SaveGradebook } from './save-gradebook';
 import { saveTable } from './save-table';
@@ -136,23 +136,16 @@ function Marks({ head, table, count }: MarksProps): JSX.Element {
   );
 }
 
-/** The title of a task, and its question with the names and numbers of its run. An own task has its answer instead. */
+/** The title of a task, and its question with the names and numbers of its run. */
 export function AsAsked({ exercise }: { readonly exercise: Exercise }): JSX.Element {
   const say = useSay();
-  const t = useWords();
-  const { title, prompts, own } = exercise;
-  const [{ asks, hint, answer }] = prompts;
+  const { title, prompts } = exercise;
+  const [{ asks, hint }] = prompts;
   return (
     <>
       <strong>
         <TaskTitle exercise={exercise} />
       </strong>
-      {own && (
-        <p className="study-how">
-          {t('study.verdict.answer', { says: '' })}
-          <OwnOption exercise={exercise} name={answer} />
-        </p>
-      )}
       {asks !== title && <p className="study-how">{`${say(asks)} ${say(hint)}`}</p>}
     </>
   );

@@ -32,6 +32,7 @@ import { changeCodes } from './open-codes';
 import { OpenFiles } from './open-files';
 import { LectureChoice } from './own/lecture-choice';
 import { OwnNotices } from './own/own-notices';
+import { OwnOption } from './own/own-task';
 import { PasteCodes } from './paste-codes';
 import { PrintedSheet } from './printed-sheet';
 import { KindTag } from './question-sheet';
@@ -289,10 +290,23 @@ function Handout({ assignment, isHomework, mix }: HandoutProps): JSX.Element {
   );
 }
 
-/** A task as the students will get it. */
+/** A task as the students will get it. An own task also shows the option that counts as right. */
 function Preview(task: Task): JSX.Element {
+  const t = useWords();
   const library = useLibraryFor([task]);
   const text = JSON.stringify(task);
   const posed = useMemo(() => poseTask(JSON.parse(text), library, ''), [text, library]);
-  return <li>{posed.ok && <AsAsked exercise={posed.value} />}</li>;
+  if (!posed.ok) return <li />;
+  const exercise = posed.value;
+  return (
+    <li>
+      <AsAsked exercise={exercise} />
+      {exercise.own && (
+        <p className="study-how">
+          {t('study.verdict.answer', { says: '' })}
+          <OwnOption exercise={exercise} name={exercise.prompts[0].answer} />
+        </p>
+      )}
+    </li>
+  );
 }

@@ -11,6 +11,7 @@ import type { OwnStopProps } from '../../../practice/ui/own/ports';
 import { useRunKeys } from '../../../practice/ui/use-run-keys';
 import { Phrases, Prose } from '../lesson/prose';
 import { StopPicture } from '../picture/stop-picture';
+import { ResetLabel } from '../picture/stretch-controls';
 import { useStopPage } from '../picture/use-stop-page';
 import { OwnProse } from './own-text';
 
@@ -46,7 +47,9 @@ export function HomeworkStop(props: OwnStopProps): JSX.Element {
           </header>
           {!stop.hasNoRun && (
             <div className="homework-picture">
-              <StopPicture stop={stop} isTurned={isTurned} line={line} kind={kind} reset={reset} />
+              <ResetLabel value="study.answerAgain">
+                <StopPicture stop={stop} isTurned={isTurned} line={line} kind={kind} reset={reset} />
+              </ResetLabel>
             </div>
           )}
           <section>

@@ -13,9 +13,12 @@ export async function loadPrintedStops(
   manner: Pick<Shown, 'language' | 'clock'>,
 ): Promise<PrintedStops> {
   const stops = all.map(({ stop }) => stop);
-  const plan = planHandout(stops, false);
-  const parts = await loadPrintedParts(stops, plan, manner);
-  const tasks = plan.questions.map((planned) => ({ planned, own: all[planned.index] as OwnVote }));
+  const questions = planHandout(stops, false).questions.map((planned) => ({
+    ...planned,
+    stretches: planned.stretches.map((each) => ({ ...each, isGraded: true })),
+  }));
+  const parts = await loadPrintedParts(stops, { questions, rest: [] }, manner);
+  const tasks = questions.map((planned) => ({ planned, own: all[planned.index] as OwnVote }));
   return {
     questions: (
       <div className="lesson-printed">

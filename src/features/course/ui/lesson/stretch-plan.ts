@@ -16,6 +16,8 @@ export interface StretchOfStop {
   readonly hasClient?: boolean | undefined;
   /** It leads up to a question. */
   readonly isSealed: boolean;
+  /** A graded question prints none of the story's reasons, because they state the rules that it asks about. */
+  readonly isGraded?: boolean;
 }
 
 /** A stretch on paper: the sentences and the diagram of its steps, and then the picture at its end. */

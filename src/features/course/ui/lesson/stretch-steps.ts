@@ -58,7 +58,7 @@ export function* stretchSteps(
 }
 
 function paragraphsOf(
-  { stretch, isSealed }: StretchOfStop,
+  { stretch, isSealed, isGraded }: StretchOfStop,
   range: StepRange,
   t: Translate,
 ): StretchSteps['paragraphs'] {
@@ -66,7 +66,7 @@ function paragraphsOf(
   const telling = withoutHandling(tell(trace, entry.story));
   // The last reason before a question could answer it.
   const reasonOf = ({ step, because }: SummaryLine): SummaryLine['because'] =>
-    isSealed && step === last(telling.scenes)?.step ? null : because;
+    isGraded || (isSealed && step === last(telling.scenes)?.step) ? null : because;
   return summaryOf({ entry, trace, words: t }, telling, range).map(({ act, lines }) => ({
     act: act ? t(act.says) : '',
     text: sentencesText([act && reasonOf(act), ...lines.flatMap((line) => [line.says, reasonOf(line)])], t),

@@ -1,4 +1,4 @@
-import { type JSX, type ReactNode, useRef } from 'react';
+import { createContext, type JSX, type ReactNode, use, useRef } from 'react';
 import { useWords } from '../../../../engine/i18n/use-words';
 import { isByHand } from '../../../../engine/kernel/by-hand';
 import { instant } from '../../../../engine/kernel/ids';
@@ -28,6 +28,9 @@ interface StretchControlsProps {
   readonly children?: ReactNode;
   reset(): void;
 }
+
+/** The id of the text on the button that takes the user's acts back. */
+export const ResetLabel = createContext('course.lesson.back');
 
 const notches = 100;
 
@@ -74,7 +77,7 @@ export function StretchControls({ stretch, isOpen, target, reset, children }: St
       {target === 'card' && (isDriven || isByHand(stretch.trace.head.world)) && <HandSwitch />}
       {progress === 'own' ? (
         <Button ref={returnsFocus} kind="primary" data-testid="stop-reset" onClick={reset}>
-          {t(isOpen ? 'study.again' : 'course.lesson.back')}
+          {t(isOpen ? 'study.again' : use(ResetLabel))}
         </Button>
       ) : (
         <small>{target && t(`course.lesson.live.${target}`)}</small>
