@@ -23,11 +23,14 @@ function PlacedVerbs({ id }: { readonly id: ProcessId }): JSX.Element {
   const origin = useRef<HTMLDivElement>(null);
   const [style, setStyle] = useState<CSSProperties>({});
   useLayoutEffect(() => {
-    const name = origin.current?.parentElement?.querySelector('.card[aria-pressed="true"]')?.getBoundingClientRect();
+    const button = origin.current?.parentElement?.querySelector('.card[aria-pressed="true"]');
     const frame = origin.current?.getBoundingClientRect();
-    if (name === undefined || frame === undefined) return;
+    if (!button || !frame) return;
+    const name = button.getBoundingClientRect();
+    // The names can take several lines, and the verbs must cover none of them.
+    const names = button.closest('.stop-names')?.getBoundingClientRect() ?? name;
     const share = `${((100 * (name.left + name.width / 2 - frame.left)) / frame.width).toFixed(1)}%`;
-    const placed = { left: share, top: Math.round((isAbove ? name.top : name.bottom) - frame.top), '--share': share };
+    const placed = { left: share, top: Math.round((isAbove ? names.top : names.bottom) - frame.top), '--share': share };
     if (!shallow<CSSProperties>(placed, style)) setStyle(placed);
   });
   return (

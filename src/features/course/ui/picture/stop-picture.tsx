@@ -144,6 +144,7 @@ function RunPicture({
           </div>
         )}
         {actsByName && !hasNames && <Names />}
+        {actsByName && <NameVerbs />}
         {!hidesStage && (
           <div className="stop-stage">
             <IsAsking value={isSealed}>
@@ -168,7 +169,6 @@ function RunPicture({
             </IsAsking>
           </div>
         )}
-        {actsByName && <NameVerbs />}
         {view === null && !factsOfView(picture).isTimeLine && kind !== 'phone' && <Count />}
         <StretchControls stretch={stretch} reset={backToLesson} target={target} isOpen={stop.kind === 'try'}>
           {hasSwitch && kind !== 'projector' && cardsSwitch.button}
