@@ -7,7 +7,7 @@ export interface Check {
   readonly name: string;
   /** All that `run` gives to the page and expects of it. */
   readonly data: unknown;
-  /** It needs a browser context of its own, as stored data does. */
+  /** It needs a newly started page and empty storage, as stored data does. */
   readonly isAlone?: boolean;
   run(page: Page): Promise<void>;
 }

@@ -21,7 +21,8 @@ import { isPair, releases, samplesOf } from '../scripts/release/samples';
 import { seenOn } from '../scripts/release/screens';
 import { openHomework, openPage } from './ensemble-page';
 import { byPage, runInTurn, withoutRepeats } from './released-in-turn';
-import { expect, test } from './test';
+import { test } from './reused-tab';
+import { expect } from './test';
 
 const patiently = { timeout: 60_000 };
 

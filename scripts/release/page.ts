@@ -4,12 +4,10 @@ import type { Download, Locator, Page } from '@playwright/test';
 import { pressInHeader } from '../../e2e/ensemble-page';
 import type { Message, Shows, Stored } from './samples';
 
-/** Opens an empty document on the origin of the page. */
-async function openBlank(page: Page): Promise<void> {
-  await page.route('**/blank.html', (route) => route.fulfill({ contentType: 'text/html', body: '<!doctype html>' }));
-  await page.goto('/blank.html');
-  // While a page has a route, it has no cache, and each request waits for this process.
-  await page.unroute('**/blank.html');
+/** Opens an empty document on the origin of the page. It starts as a small file, because a route would empty the browser's cache. */
+export async function openBlank(page: Page): Promise<void> {
+  await page.goto('/manifest.webmanifest');
+  await page.evaluate(() => document.body.replaceChildren());
 }
 
 export async function fillStorage(page: Page, stored: Stored): Promise<void> {
