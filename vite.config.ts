@@ -38,7 +38,7 @@ const together = Object.entries({
   strip: /\/strip-picture\.tsx$/,
   course: /\/(?:app\/course|around\/contents)\.tsx$/,
   'stage-parts':
-    /\/(?:presenter-(?:frame|bar)|printed-stage|logs\/log-table|partition-dialog|offer-scissors|study-player|own-acts|use-print|use-deselect)\.tsx?$/,
+    /\/(?:presenter-(?:frame|bar)|printed-stage|logs\/log-table|partition-dialog|offer-scissors|study-player|own-acts|use-print|use-deselect|load-inside)\.tsx?$/,
   lesson: /\/(?:shipped-lesson|talk-frame|perform-lesson)\.tsx?$/,
 }).map(([name, pattern]) => ({ name, test: (id: string) => pattern.test(normalizePath(id)) }));
 
