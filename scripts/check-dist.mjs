@@ -153,6 +153,8 @@ const yamlReaders = [
   'class-talk',
   'phone-pictures',
   'moment-code',
+  'homework-votes',
+  'pose-own-task',
 ];
 
 /** An error code of the YAML library. Minifying keeps it. */
