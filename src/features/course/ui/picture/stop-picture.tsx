@@ -36,7 +36,6 @@ import { StretchControls } from './stretch-controls';
 import { progressIn } from './stretch-player';
 import { useCardsSwitch } from './use-cards-switch';
 import { pictureFor, quotesIn, viewBelow, viewIn, viewOf } from './view-of';
-import styles from './without-cards.css?url';
 import './picture.css';
 
 export interface StopPictureProps {
@@ -134,7 +133,6 @@ function RunPicture({
         data-testid="stop-picture"
       >
         <StopHeadline line={line} stop={stop} isTurned={isTurned} />
-        {(hidesStage || hasSwitch) && <link rel="stylesheet" href={styles} precedence="late" />}
         {hidesStage && <RulesOffLine portrait={stretch.entry.portrait} setup={stretch.trace.setup} />}
         {hidesStage && stop.hasClient && !isFull && <LoneClient {...request} isSealed={isSealed} />}
         {hasSwitch && kind === 'projector' && (
