@@ -1,3 +1,4 @@
+import { packLecture } from '../src/features/lecture/model/lecture-link';
 import { tapInSight, upright } from './phones';
 import { expect, type Locator, test } from './test';
 
@@ -28,10 +29,11 @@ test('a reader kills the coordinator in Messages with the keyboard, and returns 
   await expect(name).toHaveAttribute('data-life', 'up');
 });
 
+const stopWith = (view: string): string =>
+  `## watch: An election\n~~~stage\nshow ${view}\nshow client\nopen {servers: 5}\nrun settled\n~~~\n`;
+
 test('a lecturer’s own stops are readable on a projector, and take acts', async ({ page }) => {
-  const stops = ['messages', 'inside votes'].map(
-    (view) => `## watch: An election\n~~~stage\nshow ${view}\nopen {servers: 5}\nrun settled\n~~~\n`,
-  );
+  const stops = ['messages', 'inside votes'].map(stopWith);
   const file = { name: 'own.md', mimeType: 'text/markdown', buffer: Buffer.from(stops.join('\n')) };
   await page.goto('/#teach');
   await page.getByTestId('lecture-open').setInputFiles(file);
@@ -45,14 +47,30 @@ test('a lecturer’s own stops are readable on a projector, and take acts', asyn
     await leader.click();
     await slide.locator('[data-verb=crash]').click();
     await expect(leader).toHaveAttribute('data-life', 'down');
+    const [drawn, back] = [await view.boundingBox(), await slide.getByTestId('stop-reset').boundingBox()];
+    expect(back.y >= drawn.y + drawn.height || back.x >= drawn.x + drawn.width).toBe(true);
     await page.keyboard.press('Shift+ArrowRight');
     await expect(leader).toHaveAttribute('data-life', 'up');
     await page.keyboard.press('PageDown');
   }
 });
 
+test('the names do not cover the list of sheets', async ({ page }) => {
+  await page.goto(`/#lecture=${packLecture(stopWith('inside'))}`);
+  const list = await page.locator('.inside-list').boundingBox();
+  const name = await page.locator('.card[data-process=S5]').boundingBox();
+  expect(name.y + name.height).toBeLessThanOrEqual(list.y);
+});
+
 test.describe('on a phone', () => {
   test.use(upright);
+
+  test('a sheet below the client does not scroll inside its picture', async ({ page }) => {
+    await page.goto(`/#lecture=${packLecture(stopWith('inside'))}`);
+    const sheet = page.locator('.inside-scroller');
+    await expect.poll(() => sheet.evaluate((each) => each.scrollHeight - each.clientHeight)).toBeLessThan(2);
+    expect(await smallestText(sheet)).toBeGreaterThanOrEqual(12);
+  });
 
   test('a reader kills a server in Inside, and returns to the lesson', async ({ page }) => {
     await page.goto('/#lesson=electing-a-leader&stop=ballot-boxes');
