@@ -10,8 +10,9 @@ import { crashSheetOf, idleCluster, kinds } from './clusters';
 const contentOf = async (player, showsAll = false, language = 'en') =>
   panelContent(await crashSheetOf(player.getState()), showsAll, createTranslator(language));
 
-async function figureTexts(player) {
-  const sheet = await crashSheetOf(player.getState());
+async function figureTexts(player, ids) {
+  const whole = await crashSheetOf(player.getState());
+  const sheet = { ...whole, rows: whole.rows.filter(({ point }) => ids?.includes(point.id) ?? true) };
   return renderToStaticMarkup(<PrintedPanel sheet={sheet} showsAll width={1400} height={360} />).match(/(?<=>)[^<]+/g);
 }
 
@@ -52,9 +53,9 @@ describe('the panel of crash points', () => {
 
   it('names three participants, and counts more', async () => {
     expect(await figureTexts(idleCluster('twoPhase'))).toEqual(expect.arrayContaining(['P1', 'P2', 'P3']));
-    const ofFour = await figureTexts(idleCluster('twoPhase', { size: 4 }));
+    const ofFour = await figureTexts(idleCluster('twoPhase', { size: 4 }), ['commit-to-one']);
     expect(ofFour).not.toContain('P1');
-    expect(ofFour.join('|')).toContain('|1 committed|3 blocked|committed');
+    expect(ofFour.slice(-3)).toEqual(['1 committed', '3 blocked', 'committed']);
   });
 
   it.each(kinds)('has all texts for %s, and fits the band of an exported picture', async (kind) => {
