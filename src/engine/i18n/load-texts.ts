@@ -71,7 +71,7 @@ export const loadRowTexts = (language: LanguageTag): Promise<void> => loadWith(f
 /** The texts of the panel of crash points load only with it. */
 export const loadCrashPointTexts = (language: LanguageTag): Promise<void> => loadWith(forCrashPoints, language);
 
-function loadWith(source: TextSource, language: LanguageTag): Promise<void> {
+export function loadWith(source: TextSource, language: LanguageTag): Promise<void> {
   addTextSource(source);
   return loadTexts(language);
 }

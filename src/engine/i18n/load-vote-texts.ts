@@ -1,5 +1,5 @@
 import type { LanguageTag } from './languages';
-import { addTextSource, loadTexts, type TextSource } from './load-texts';
+import { loadWith, type TextSource } from './load-texts';
 
 const source: TextSource = {
   en: async () => ({ votes: (await import('./en/votes.json')).default }),
@@ -7,7 +7,4 @@ const source: TextSource = {
 };
 
 /** The texts about the votes of a lecture load only with the form of homework. */
-export function loadVoteTexts(language: LanguageTag): Promise<void> {
-  addTextSource(source);
-  return loadTexts(language);
-}
+export const loadVoteTexts = (language: LanguageTag): Promise<void> => loadWith(source, language);

@@ -17,13 +17,8 @@ const mostEntries = 40;
  */
 export function examStart(run: ReportedRun, { steps }: Exchange, first: number): Table {
   // Processes get their roles when they start, which the diagram folds unless it is worth a blank.
-  const from =
-    first > 0
-      ? first
-      : Math.max(
-          0,
-          steps.findIndex(({ folded }) => folded === null),
-        );
+  const firstShown = steps.findIndex(({ folded }) => folded === null);
+  const from = first > 0 ? first : Math.max(0, firstShown);
   const { trace, entry, words } = run;
   const { processes } = trace.setup;
   const world = worldAt(trace, from - 1);
