@@ -113,6 +113,8 @@ const htmlChecks = (release) =>
         if (page.url() === 'about:blank') await openPage(page);
         await dropFile(page, 'mine.html', withFiller(html));
         if (contents.runs) await expectShown(page, contents);
+        // An assignment opens by way of the list, which can have an earlier sample with the same title.
+        if (contents.value?.tasks) await expect(page).toHaveURL(/#round=/, patiently);
         for (const text of words) await expect(page.getByTestId(/^(?:course|study)$/)).toContainText(text, patiently);
         if (address) await expect(page).toHaveURL(({ hash }) => hash.startsWith(address));
       },
