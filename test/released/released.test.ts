@@ -20,6 +20,7 @@ it('finds the releases by their folders', () => {
   expect(releases().map(({ name }) => name)).toEqual(
     expect.arrayContaining([
       '243f39a2',
+      '5d6ba22c',
       '9b521261',
       '9b521261-more',
       'bbfd09a7',
