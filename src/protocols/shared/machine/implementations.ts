@@ -19,13 +19,20 @@ interface AnyTurn {
   readonly effects: readonly unknown[];
 }
 
+/** What an action computes, without XState's `assign` around it. */
+export type Update = (context: ProcessContext<unknown>, event: object) => ProcessContext<unknown>;
+const updates = new WeakMap<object, Update>();
+
+/** Undefined if the action does not come from `asActions`. */
+export const updateOf = (action: unknown): Update | undefined => updates.get(action as object);
+
 /** Makes an `assign` of each function. The function changes a new turn, which is a draft of the data with a list for effects. */
 export function asActions<T extends AnyTurn, Name extends string>(
   turnOf: (data: never, event: never) => T,
   functions: Readonly<Record<Name, (turn: NoInfer<T>, event: never) => void>>,
 ): Readonly<Record<Name, Action<T['context']>>> {
   return mapValues(functions, (act, name) => {
-    const action = assign(({ context, event }: Arguments<unknown>): ProcessContext<unknown> => {
+    const update: Update = (context, event) => {
       const turn = turnOf(context.data as never, event as never);
       act(turn, event as never);
       const { context: data, effects } = turn;
@@ -35,7 +42,9 @@ export function asActions<T extends AnyTurn, Name extends string>(
         effects: effects.length === 0 ? context.effects : joined(context.effects, effects),
         hasChanged: context.hasChanged || data !== context.data,
       };
-    });
+    };
+    const action = assign(({ context, event }: Arguments<unknown>) => update(context, event));
+    updates.set(action, update);
     return action as Action<unknown>;
   });
 }

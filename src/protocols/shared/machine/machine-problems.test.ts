@@ -1,9 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { setup } from 'xstate';
+import { raise, setup } from 'xstate';
+import { asActions } from './implementations';
 import { start } from './step';
 
+const actions = {
+  ...asActions((context) => ({ context, effects: [] }), { rest: () => {} }),
+  shout: raise({ type: 'go' }),
+};
+
 const machineWith = (inner) =>
-  setup({ actions: { rest: () => {} }, guards: { isTired: () => true } }).createMachine({
+  setup({ actions, guards: { isTired: () => true } }).createMachine({
     initial: 'outer',
     states: { outer: { initial: 'other', states: { inner, other: {} } } },
   });
@@ -19,6 +25,7 @@ describe('a machine', () => {
     ['an inline guard is not supported', { always: { guard: () => true, target: 'other' } }],
     ['there is no action rset', { exit: 'rset' }],
     ['there is no action toString', { on: { go: [{ target: 'other' }, { actions: ['rest', 'toString'] }] } }],
+    ['the action shout does not come from asActions', { entry: 'shout' }],
     ['there is no guard isTried', { on: { go: { guard: 'isTried' } } }],
   ])('is refused because %s', (problem, state) =>
     expect(() => start(machineWith(state), {})).toThrow(`outer.inner: ${problem}`),

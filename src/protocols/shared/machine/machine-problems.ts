@@ -1,9 +1,11 @@
 import type { AnyStateMachine, AnyStateNode } from 'xstate';
+import { updateOf } from './implementations';
 import { nodesIn, pathOfNode, transitionsOf } from './state-nodes';
 
 /**
  * Everything in a machine that the simulator would silently get wrong. It has its own clock and starts no actors. A world stores
- * one active state and no history, and the views know actions and guards by their names.
+ * one active state and no history, and the views know actions and guards by their names. A remembered route has only actions
+ * that change the context, so it would lose a `raise`, for example.
  */
 export const machineProblems = (machine: AnyStateMachine): readonly string[] =>
   nodesIn(machine.root).flatMap((node) =>
@@ -20,8 +22,15 @@ function problemsOf(node: AnyStateNode, { implementations }: AnyStateMachine): r
   const transitions = transitionsOf(node);
   const actions = [...node.entry, ...node.exit, ...transitions.flatMap((each) => each.actions)];
   const guards = transitions.flatMap(({ guard }) => guard ?? []);
+  const foreign = actions.filter(
+    (name) =>
+      typeof name === 'string' &&
+      Object.hasOwn(implementations.actions, name) &&
+      updateOf(implementations.actions[name]) === undefined,
+  );
   return [
     ...nameProblems('action', actions, implementations.actions),
+    ...foreign.map((name) => `the action ${name} does not come from asActions`),
     ...nameProblems('guard', guards, implementations.guards),
   ];
 }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { setup } from 'xstate';
 import { recorder } from '../../../engine/kernel/chart-moves';
 import { initialContext } from './context';
-import { afterChange, asActions } from './implementations';
+import { afterChange, asActions, asGuards } from './implementations';
 import { start, step } from './step';
 
 const saying = (word) => (turn) => turn.effects.push(word);
@@ -60,12 +60,14 @@ describe('a step of a machine', () => {
 
   it.each(['unheard', 'rest', 'rise', 'feed'])('returns the same place only for an ignored event: %s', (type) => {
     const place = sitting(0);
-    expect(step(eater, place, { type })[0] === place).toBe(type === 'unheard');
+    for (const _ of ['from XState', 'remembered'])
+      expect(step(eater, place, { type })[0] === place).toBe(type === 'unheard');
   });
 
   it('asks a guard of `afterChange` only after a change of the data or the state', () => {
     const sleeps = (type) => step(eater, sitting(2), { type })[0].value === 'asleep';
-    expect(['unheard', 'rest', 'rise', 'feed'].filter(sleeps)).toEqual(['rise', 'feed']);
+    for (const _ of ['from XState', 'remembered'])
+      expect(['unheard', 'rest', 'rise', 'feed'].filter(sleeps)).toEqual(['rise', 'feed']);
   });
 
   it('records each transition with its own actions, also at the start', () => {
@@ -82,5 +84,60 @@ describe('a step of a machine', () => {
       throw new Error('broken on purpose');
     };
     expect(() => start(eater.provide({ guards: { isFull } }), { meals: 0 })).toThrow('broken on purpose');
+  });
+});
+
+describe('a remembered route', () => {
+  /** A new machine, which has no routes yet. It counts how often its guard is asked. */
+  function doorman() {
+    const asked = [];
+    const isInvited = (_, { guest }) => {
+      asked.push(guest);
+      return guest !== 'stranger';
+    };
+    const machine = setup({
+      guards: asGuards({ isInvited }),
+      actions: asActions((context) => ({ context, effects: [] }), {
+        welcome: (turn, { guest }) => turn.effects.push(`hello ${guest}`),
+      }),
+    }).createMachine({
+      initial: 'shut',
+      states: { shut: { on: { 'knock.*': { guard: 'isInvited', target: 'open', actions: 'welcome' } } }, open: {} },
+    });
+    const shut = { value: 'shut', context: null };
+    const knock = (guest, type = 'knock.once') => step(machine, shut, { type, guest });
+    // XState asks the guard of a transition that it takes twice, and a route asks it once.
+    const isRemembered = (guest) => {
+      asked.length = 0;
+      knock(guest);
+      return asked.length === 1;
+    };
+    return { shut, knock, isRemembered };
+  }
+
+  it('runs the guards and actions with the data of the new event, without XState', () => {
+    const { knock, isRemembered } = doorman();
+    expect([isRemembered('Ann'), isRemembered('Bob')]).toEqual([false, true]);
+    expect(knock('Cem')).toEqual([{ value: 'open', context: null }, ['hello Cem']]);
+  });
+
+  it('is kept when a guard gives its other answer', () => {
+    const { shut, knock, isRemembered } = doorman();
+    knock('Ann');
+    expect([knock('stranger')[0] === shut, knock('stranger')[0] === shut]).toEqual([true, true]);
+    expect(isRemembered('Bob')).toBe(true);
+  });
+
+  it('is not used while a view records the moves', () => {
+    const { knock } = doorman();
+    knock('Ann');
+    expect(movesOf(() => knock('Bob'))).toEqual([['shut', 'open', 'knock.*', 'welcome']]);
+  });
+
+  it('is forgotten after thousands of other types of event', () => {
+    const { knock, isRemembered } = doorman();
+    knock('Ann');
+    for (let i = 0; i < 5000; i++) knock('stranger', `knock.${i}`);
+    expect(isRemembered('Bob')).toBe(false);
   });
 });
