@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { repeatStep, worldAfter, worldAt } from '../../src/engine/kernel/run';
 import { at } from '../../src/engine/kernel/vector';
-import { withoutWorldCache } from '../../src/engine/kernel/world-cache';
+import { cachedStep, withoutWorldCache } from '../../src/engine/kernel/world-cache';
 import { handlingsFrom } from '../../src/engine/story/handling';
 import { played } from '../scenarios/random-play';
 
@@ -19,6 +19,16 @@ describe('the cache of worlds', () => {
     const trace = runOf(1);
     runOf(2);
     expect(worldAt(trace, 20).setup.seed).toBe(1);
+  });
+
+  it('stays off until the outermost bulk work has ended', () => {
+    const trace = withoutWorldCache(() => {
+      withoutWorldCache(() => null);
+      const run = runOf(1);
+      expect(cachedStep(run.setup, at(run.steps, 20))).toBeNull();
+      return run;
+    });
+    expect(cachedStep(trace.setup, at(runOf(1).steps, 20))).not.toBeNull();
   });
 
   it('keeps the objects that a step has not changed, also after a replayed world', () => {

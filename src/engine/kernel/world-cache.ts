@@ -31,8 +31,9 @@ export function cachedStep<P extends ProtocolTypes>(setup: Setup<P>, step: Step<
   return entry?.step === step ? entry : null;
 }
 
-/** For tests of replays, and for measurements. The cache is empty afterwards. */
+/** For bulk work that tells no story, which would only keep worlds alive that nothing reads. The cache is empty afterwards. */
 export function withoutWorldCache<T>(compute: () => T): T {
+  if (entries === null) return compute();
   entries = null;
   try {
     return compute();

@@ -1,4 +1,5 @@
 import type { Sentence } from '../../../engine/kernel/sentence';
+import { withoutWorldCache } from '../../../engine/kernel/world-cache';
 import { isOverLimit, newStepCount, type StepCount, studyLimits } from '../../../engine/questions/limits';
 import { succeed, type Tried, tryEach } from '../../../engine/questions/mistake';
 import { lastUnnamedRevision } from '../../../engine/trace-formats/version';
@@ -99,7 +100,7 @@ function poserOf(library: Library): (task: Task, file: string, count: StepCount)
     const asked = isSameForAll(task) ? succeed(null) : askedBy(task, library, file);
     if (!asked.ok) return asked;
     const key = `${asked.value?.question.edition} ${namedRevision(task, library) ?? lastUnnamedRevision} ${asked.value?.seed}`;
-    const posed = known.get(key) ?? poseTask(task, library, file, count);
+    const posed = known.get(key) ?? withoutWorldCache(() => poseTask(task, library, file, count));
     known.set(key, posed);
     return posed;
   };

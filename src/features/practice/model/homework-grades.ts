@@ -1,3 +1,4 @@
+import { withoutWorldCache } from '../../../engine/kernel/world-cache';
 import { newStepCount } from '../../../engine/questions/limits';
 import { succeed } from '../../../engine/questions/mistake';
 import { decodedAnswers } from './coded-answers';
@@ -15,7 +16,7 @@ export function marksOf(homework: Titled, blank: Grades, handedIn: HandedIn, lib
     const values = handedIn.answers[i] ?? [];
     if (values.length === 0) return null;
     const shared = isSameForAll(task) ? blank.rows[i]?.exercise : undefined;
-    const posed = shared ? succeed(shared) : poseHomework(task, library, homework.tasks);
+    const posed = shared ? succeed(shared) : withoutWorldCache(() => poseHomework(task, library, homework.tasks));
     if (!posed.ok) return null;
     const mark = markOf(posed.value, decodedAnswers(posed.value, values), count);
     return shared ? mark : { ...mark, hasOwnNumbers: true, exercise: withoutRuns(posed.value) };
