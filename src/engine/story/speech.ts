@@ -20,21 +20,36 @@ export function speak(
   claims: readonly Claim[],
   step: StepIndex,
 ): Speech {
-  const since = new Map(claims.map((claim) => [keyOf(claim), before.get(keyOf(claim)) ?? step]));
+  const keyed = claims.map((claim): Keyed => {
+    const text = textOf(claim);
+    const key = keyOf(claim, text);
+    return { claim, text, key, age: before.get(key) ?? step };
+  });
+  const since = new Map(keyed.map(({ key, age }) => [key, age]));
   const told = toldBefore.filter((key) => since.has(key));
-  const age = (claim: Claim): number => since.get(keyOf(claim)) ?? -1;
-  let best: Claim | null = null;
-  for (const claim of claims)
-    if (best === null || claim.weight > best.weight || (claim.weight === best.weight && age(claim) > age(best)))
-      best = claim;
+  let best: Keyed | null = null;
+  for (const each of keyed) if (best === null || goesBefore(each, best)) best = each;
   // But a situation that is over must not stay the headline.
-  const isOver = said !== null && said.step === undefined && !since.has(keyOf(said));
-  if (best === null || (told.includes(keyOf(best)) && !isOver)) return { since, told, said };
-  if (best.step !== undefined && told.includes(keyOf(best)))
-    best = claims.find((claim) => !told.includes(keyOf(claim))) ?? best;
-  const isSame = said !== null && textOf(said) === textOf(best);
-  return { since, told: [...told, keyOf(best)], said: isSame ? said : best };
+  const isOver = said !== null && said.step === undefined && !since.has(keyOf(said, saidText(said)));
+  if (best === null || (told.includes(best.key) && !isOver)) return { since, told, said };
+  if (best.claim.step !== undefined && told.includes(best.key))
+    best = keyed.find(({ key }) => !told.includes(key)) ?? best;
+  const isSame = said !== null && saidText(said) === best.text;
+  return { since, told: [...told, best.key], said: isSame ? said : best.claim };
 }
 
-const textOf = oncePer(({ says, because }: Claim): string => JSON.stringify([says, because]));
-const keyOf = oncePer((claim: Claim): string => `${claim.step} ${textOf(claim)}`);
+/** A claim with its words, and the step since which it is true. */
+interface Keyed {
+  readonly claim: Claim;
+  readonly text: string;
+  readonly key: string;
+  readonly age: StepIndex;
+}
+
+const goesBefore = (a: Keyed, b: Keyed): boolean =>
+  a.claim.weight > b.claim.weight || (a.claim.weight === b.claim.weight && a.age > b.age);
+
+const textOf = ({ says, because }: Claim): string => JSON.stringify([says, because]);
+/** The headline stays for many steps, while the claims are new in each. */
+const saidText = oncePer(textOf);
+const keyOf = ({ step }: Claim, text: string): string => `${step} ${text}`;

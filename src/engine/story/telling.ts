@@ -9,6 +9,7 @@ import {
   type Token,
 } from '../contract/story';
 import type { Instant, MessageId, ProcessId, StepIndex } from '../kernel/ids';
+import { oncePer } from '../kernel/once-per';
 import type { Facts, ProtocolTypes } from '../kernel/protocol';
 import { actorOf, repeatStep, rewind, worldAt } from '../kernel/run';
 import type { Sentence } from '../kernel/sentence';
@@ -74,15 +75,18 @@ export interface Cut {
   readonly pairs: readonly (readonly [ProcessId, ProcessId])[];
 }
 
-/** The telling up to a step, with what the next step needs. */
+/** The telling up to a step, with what the next step needs. Each step changes it in place, so only a copy may be stored. */
 interface Draft<P extends ProtocolTypes> {
-  readonly world: World<P>;
-  readonly telling: Telling;
-  readonly speech: Speech;
-  readonly wait: WaitStatus;
-  readonly tallies: string;
-  readonly places: readonly (Place | undefined)[];
+  index: number;
+  world: World<P>;
+  readonly telling: { -readonly [Part in keyof Telling]: Telling[Part] };
+  speech: Speech;
+  wait: WaitStatus;
+  tallies: string;
+  places: readonly (Place | undefined)[];
 }
+
+const copyOf = <P extends ProtocolTypes>(draft: Draft<P>): Draft<P> => ({ ...draft, telling: { ...draft.telling } });
 
 /** Longer runs start from a stored draft, so that an act does not tell the whole run again. */
 const storedEvery = 128;
@@ -94,14 +98,17 @@ export function tell<P extends ProtocolTypes>(trace: Trace<P>, story: Story<P>):
 }
 
 function tellUpTo<P extends ProtocolTypes>(trace: Trace<P>, story: Story<P>, end: number): Telling {
-  let draft = storedDraft(trace, end) ?? firstDraft(trace, story);
+  let stored = storedDraft(trace, end) ?? firstDraft(trace, story);
+  const draft = copyOf(stored);
   for (const step of slice(trace.steps, draft.index + 1, end + 1)) {
     // Not `worldAfter`: in a long story, its first worlds would push the last ones out of the cache before their turn.
     const world = cachedStep(trace.setup, step)?.after ?? repeatStep(trace, draft.world, step);
-    draft = { index: step.index, ...tellStep(draft, trace, step, world, story) };
-    if (step.index === end || (step.index + 1) % storedEvery === 0) drafts.set(step as never, draft as never);
+    addStep(draft, trace, step, world, story);
+    if (step.index !== end && (step.index + 1) % storedEvery !== 0) continue;
+    stored = copyOf(draft);
+    drafts.set(step as never, stored as never);
   }
-  return draft.telling;
+  return stored.telling;
 }
 
 const stepsInPart = 24;
@@ -115,20 +122,19 @@ export function* tellInParts<P extends ProtocolTypes>(trace: Trace<P>, story: St
   return tell(trace, story);
 }
 
-type Stored<P extends ProtocolTypes> = Draft<P> & { readonly index: number };
-
-function storedDraft<P extends ProtocolTypes>(trace: Trace<P>, end = trace.steps.length - 1): Stored<P> | null {
+function storedDraft<P extends ProtocolTypes>(trace: Trace<P>, end = trace.steps.length - 1): Draft<P> | null {
   for (let index = end; index >= 0; index--) {
     const step = at(trace.steps, index);
     const draft = step && (drafts.get(step as never) as Draft<P> | undefined);
-    if (draft !== undefined) return { ...draft, index };
+    if (draft !== undefined) return draft;
   }
   return null;
 }
 
-function firstDraft<P extends ProtocolTypes>(trace: Trace<P>, story: Story<P>): Stored<P> {
+function firstDraft<P extends ProtocolTypes>(trace: Trace<P>, story: Story<P>): Draft<P> {
   const world = worldAt(trace, -1);
-  const begun: Draft<P> = {
+  const draft: Draft<P> = {
+    index: -1,
     world,
     telling: {
       scenes: emptyVector(),
@@ -145,40 +151,43 @@ function firstDraft<P extends ProtocolTypes>(trace: Trace<P>, story: Story<P>): 
     tallies: '',
     places: [],
   };
-  return { index: -1, ...withMoment(begun, rewind(trace, -1, { world, ghost: null }), story) };
+  addMoment(draft, rewind(trace, -1, { world, ghost: null }), story);
+  return draft;
 }
 
-function tellStep<P extends ProtocolTypes>(
-  before: Draft<P>,
+function addStep<P extends ProtocolTypes>(
+  draft: Draft<P>,
   trace: Trace<P>,
   step: Step<P>,
   world: World<P>,
   story: Story<P>,
-): Draft<P> {
+): void {
+  const { telling, tallies } = draft;
+  const { lanes } = telling;
   // What an act changes can be news one step after the act itself, even if that is a heartbeat.
   const isAfterAct = at(trace.steps, step.index - 1)?.occurrence.type === 'act';
-  const flown = flightOf(step, before.world, story);
+  const isQuiet = !isAfterAct && !isEventful(step, draft.world, story) && !findsLeader(draft, step, world, story);
+  const flown = flightOf(step, draft.world, story);
   const isPulse = flown?.tokens.length === 0 && followsTimer(trace, step, 2);
-  const pulses = isPulse ? push(before.telling.pulses, flown) : before.telling.pulses;
-  if (!isAfterAct && !isEventful(step, before.world, story) && !findsLeader(before, step, world, story)) {
-    const quiet = { ...before, world, telling: { ...before.telling, pulses } };
-    return before.wait === 'due' ? withWaiting(quiet, rewind(trace, step.index, { world, ghost: null }), story) : quiet;
-  }
+  draft.index = step.index;
+  draft.world = world;
+  if (isPulse) telling.pulses = push(telling.pulses, flown);
+  if (isQuiet && draft.wait !== 'due') return;
   const past = rewind(trace, step.index, { world, ghost: null });
+  if (isQuiet) return addWaiting(draft, past, story);
   // The wait has replaced the last sentence, so an act with the same words is news again.
-  const speech =
-    before.wait === 'told' && step.occurrence.type === 'act' ? { ...before.speech, said: null } : before.speech;
-  const draft = withWaiting(withMoment({ ...before, world, speech }, past, story), past, story);
-  const changed = draft.tallies !== before.tallies || draft.telling.lanes !== before.telling.lanes;
+  if (draft.wait === 'told' && step.occurrence.type === 'act') draft.speech = { ...draft.speech, said: null };
+  addMoment(draft, past, story);
+  addWaiting(draft, past, story);
+  const changed = draft.tallies !== tallies || telling.lanes !== lanes;
   // A protocol can close a connection that it does not need. Before any act, a cross for its messages would look like a fault.
   const isHarmless = step.occurrence.type === 'lost' && past.interventions.length === 0;
-  const flight = isHarmless || flown === null ? null : { ...flown, changed: changed && !flown.lost };
+  if (flown !== null && !isHarmless)
+    telling.flights = push(telling.flights, { changed: changed && !flown.lost, ...flown });
   const sendsNews = step.effects.some((each) => each.type === 'send' && story.tokens(each.message, world).length > 0);
   const isRoutine = flown === null ? isTimer(step) : isPulse;
-  const beats = isRoutine && !changed && !sendsNews ? draft.telling.beats : push(draft.telling.beats, step.at);
-  const flights = flight === null ? draft.telling.flights : push(draft.telling.flights, flight);
-  const cuts = step.occurrence.type === 'act' ? cutsAt(draft.telling.cuts, world) : draft.telling.cuts;
-  return { ...draft, telling: { ...draft.telling, beats, flights, pulses, cuts } };
+  if (!isRoutine || changed || sendsNews) telling.beats = push(telling.beats, step.at);
+  if (step.occurrence.type === 'act') telling.cuts = cutsAt(telling.cuts, world);
 }
 
 /** A mere heartbeat can make a follower of the process that the page speaks of, such as a candidate. */
@@ -215,36 +224,34 @@ function cutsAt<P extends ProtocolTypes>(cuts: Vector<Cut>, { now, processes, li
 }
 
 /** Adds what is new at the end of `past`. */
-function withMoment<P extends ProtocolTypes>(before: Draft<P>, past: Past<P>, story: Story<P>): Draft<P> {
+function addMoment<P extends ProtocolTypes>(draft: Draft<P>, past: Past<P>, story: Story<P>): void {
   const { world } = past.head;
+  const { telling } = draft;
   const step = (past.steps.length - 1) as StepIndex;
-  const speech = speak(before.speech, story.claims(past), step);
+  const speech = speak(draft.speech, story.claims(past), step);
   const claim = speech.said?.tone === 'broken' ? speech.said : (choiceClaim(past, story) ?? speech.said);
-  const { telling } = before;
-  const scenes =
-    claim === null || claim === before.speech.said
-      ? telling.scenes
-      : push(withoutRepeated(telling.scenes, claim, world.now), { step, at: world.now, claim });
+  if (claim !== null && claim !== draft.speech.said)
+    telling.scenes = push(withoutRepeated(telling.scenes, claim, world.now), { step, at: world.now, claim });
+  draft.speech = speech;
   const places = world.processes.map((process) => story.place(process, world));
-  const lanes = lanesAt(telling.lanes, world.now, places, before.places);
+  telling.lanes = lanesAt(telling.lanes, world.now, places, draft.places);
+  draft.places = places;
   const name = story.period(world);
-  const isNewPeriod = JSON.stringify(last(telling.periods)?.name) !== JSON.stringify(name);
-  const periods = isNewPeriod ? push(telling.periods, { at: world.now, name }) : telling.periods;
+  if (!isEqual(name, last(telling.periods)?.name)) telling.periods = push(telling.periods, { at: world.now, name });
   const isWritable = story.receipts?.availability?.(world) === 'writable';
   const wasWritable = telling.writable.length % 2 === 1;
-  const writable = isWritable === wasWritable ? telling.writable : push(telling.writable, world.now);
-  const tallies = story.tallies(world).map(countedIn).join();
-  return { world, telling: { ...telling, scenes, lanes, periods, writable }, speech, wait: 'none', tallies, places };
+  if (isWritable !== wasWritable) telling.writable = push(telling.writable, world.now);
+  draft.tallies = story.tallies(world).map(countedIn).join();
 }
 
-function withWaiting<P extends ProtocolTypes>(draft: Draft<P>, past: Past<P>, story: Story<P>): Draft<P> {
+function addWaiting<P extends ProtocolTypes>(draft: Draft<P>, past: Past<P>, story: Story<P>): void {
   const { telling, world } = draft;
   const step = (past.steps.length - 1) as StepIndex;
   const [waiting, headline] = [story.waiting?.(past), last(telling.scenes)];
   const told = waiting && headline ? tellWaiting(waiting, headline, step) : 'none';
-  if (typeof told === 'string') return { ...draft, wait: told };
-  const scenes = push(scenesBefore(telling.scenes, step), { step, at: world.now, claim: told });
-  return { ...draft, wait: 'told', telling: { ...telling, scenes } };
+  draft.wait = typeof told === 'string' ? told : 'told';
+  if (typeof told !== 'string')
+    telling.scenes = push(scenesBefore(telling.scenes, step), { step, at: world.now, claim: told });
 }
 
 const scenesBefore = (scenes: Telling['scenes'], first: StepIndex): Telling['scenes'] =>
@@ -303,7 +310,11 @@ function lanesAt(
   return isSame ? lanes : next;
 }
 
-const isEqual = (a: Place, b: Place | undefined): boolean => JSON.stringify(a) === JSON.stringify(b);
+const isEqual = <T extends object>(next: T, known: T | undefined): boolean =>
+  known !== undefined && JSON.stringify(next) === textOf(known);
+
+/** Many new places and periods are compared with the last one. */
+const textOf = oncePer((value: object): string => JSON.stringify(value));
 
 function flightOf<P extends ProtocolTypes>(
   { occurrence, at: arrivedAt }: Step<P>,
