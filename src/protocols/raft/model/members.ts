@@ -26,7 +26,7 @@ export const membersOf = (voters: Ids, learners: Ids = []): Members => ({
 export const isVoter = ({ voters, outgoing }: Members, id: ProcessId): boolean =>
   voters.includes(id) || outgoing.includes(id);
 
-export const votersOf = ({ voters, outgoing }: Members): Ids => [...new Set([...voters, ...outgoing])];
+export const votersOf = oncePer(({ voters, outgoing }: Members): Ids => [...new Set([...voters, ...outgoing])]);
 
 /** Everybody who receives the log. */
 export const everyone = oncePer(
@@ -35,18 +35,21 @@ export const everyone = oncePer(
 
 export type Poll = 'won' | 'lost' | 'pending';
 
-/** Counts votes. Without voters nobody can object, so an empty list does not change the result. */
-export function poll({ voters, outgoing }: Members, votes: Readonly<Record<number, boolean>>): Poll {
-  // During a joint change, both lists must agree. Otherwise the old and the new majority could elect different leaders.
-  const results = [voters, outgoing].map((ids) => pollIn(ids, votes));
-  return results.includes('lost') ? 'lost' : results.includes('pending') ? 'pending' : 'won';
+/** Counts votes. It is lost once the servers that have not refused are too few. */
+export function poll(members: Members, votes: Readonly<Record<number, boolean>>): Poll {
+  if (isMajority(members, (id) => votes[id] === true)) return 'won';
+  return isMajority(members, (id) => votes[id] !== false) ? 'pending' : 'lost';
 }
 
-function pollIn(ids: Ids, votes: Readonly<Record<number, boolean>>): Poll {
-  const count = (vote: boolean): number => ids.filter((id) => votes[id] === vote).length;
-  const need = ids.length === 0 ? 0 : majority(ids.length);
-  if (count(true) >= need) return 'won';
-  return ids.length - count(false) < need ? 'lost' : 'pending';
+/** During a joint change, both lists must agree. Otherwise the old and the new majority could elect different leaders. */
+export const isMajority = ({ voters, outgoing }: Members, agrees: (id: ProcessId) => boolean): boolean =>
+  isMajorityOf(voters, agrees) && isMajorityOf(outgoing, agrees);
+
+/** Without voters nobody can object, so an empty list does not change the result. */
+function isMajorityOf(ids: Ids, agrees: (id: ProcessId) => boolean): boolean {
+  let missing = majority(ids.length);
+  for (const id of ids) if (agrees(id) && --missing === 0) return true;
+  return ids.length === 0;
 }
 
 /** The last log index that a majority has. `matchOf` returns the last index that a server has. */

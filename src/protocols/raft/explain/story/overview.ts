@@ -14,7 +14,7 @@ import {
   type Position,
   termAt,
 } from '../../model/log';
-import { isVoter, type Members, poll, votersOf } from '../../model/members';
+import { isMajority, isVoter, type Members, votersOf } from '../../model/members';
 import type { Raft, RaftContext, Stable } from '../../model/state';
 import { contextOf, isOpen, leaders, livesOf, membersOf, newcomersOf, type Server, stableOf, termOf } from '../cluster';
 
@@ -45,7 +45,9 @@ export const overviewOf = oncePer((world: World<Raft>): Overview => {
   const context = id === null ? null : contextOf(processOf(world, id));
   const members = id === null ? knownMembers(world) : membersOf(world, id);
   return {
-    ...{ members, stale, committed: findCommitted(world, members, context) },
+    members,
+    stale,
+    committed: findCommitted(world, members, context),
     voters: votersOf(members),
     leader: id === null || context === null ? null : { id, context },
   };
@@ -54,6 +56,10 @@ export const overviewOf = oncePer((world: World<Raft>): Overview => {
 /** Without a leader, the newest members that a majority of them has heard of. An old leader can have written newer ones alone. */
 function knownMembers({ processes }: World<Raft>): Members {
   const lists = processes.map((server) => stableOf(server).log.memberships);
+  const [own = []] = lists;
+  // Usually the members have never changed.
+  if (own.length === 1 && lists.every((list) => list.length === 1 && list[0]?.members === own[0]?.members))
+    return (own[0] as Membership).members;
   const all = lists.flat().toSorted((a, b) => b.index - a.index);
   const isIn = (list: Log['memberships'], { index, members: { voters } }: Membership): boolean =>
     list.some((each) => each.index === index && each.members.voters.join() === voters.join());
@@ -187,16 +193,12 @@ export const reachedBy = (world: World<Raft>, id: ProcessId): readonly ProcessId
   votersOf(membersOf(world, id)).filter((each) => areLinked(world, each, id));
 
 /** Whether these servers can decide something. During a joint change, both lists need a majority. */
-export function areEnough(members: Members, ids: readonly ProcessId[]): boolean {
-  // The story asks this for each server in each step, and `Object.fromEntries` is slow with numbers as keys.
-  const votes: Record<number, boolean> = {};
-  for (const id of ids) votes[id] = true;
-  return poll(members, votes) === 'won';
-}
+export const areEnough = (members: Members, ids: readonly ProcessId[]): boolean =>
+  isMajority(members, (id) => ids.includes(id));
 
 /** Whether a server can exchange messages with a majority. Otherwise it cannot win an election. */
 export const reachesMajority = (world: World<Raft>, id: ProcessId): boolean =>
-  areEnough(membersOf(world, id), reachedBy(world, id));
+  isMajority(membersOf(world, id), (each) => areLinked(world, each, id));
 
 /** Whether the messages of a server reach a majority, although too few answers can come back. Its requests still raise their terms. */
 export function isDeaf(world: World<Raft>, id: ProcessId): boolean {
