@@ -210,8 +210,11 @@ export function sidesOf(
 }
 
 /** The name of a process, or its number if the setup does not name it. */
-export const nameIn = ({ setup }: { readonly setup: Named }, id: number): string =>
-  setup.processes.find((process) => process.id === id)?.name ?? String(id);
+export function nameIn({ setup: { processes } }: { readonly setup: Named }, id: number): string {
+  // Ids are usually consecutive, as in `positionOf`.
+  const guess = processes[id - (processes[0]?.id ?? 0)];
+  return (guess?.id === id ? guess : processes.find((process) => process.id === id))?.name ?? String(id);
+}
 
 interface Named {
   readonly processes: readonly Pick<ProcessSetup<ProtocolTypes>, 'id' | 'name'>[];

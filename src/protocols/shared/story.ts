@@ -10,6 +10,7 @@ import {
   type Token,
   type WhatIf,
 } from '../../engine/contract/story';
+import { cacheByInputs } from '../../engine/kernel/cache-by-inputs';
 import type { ProcessId } from '../../engine/kernel/ids';
 import type { Facts, ProtocolTypes } from '../../engine/kernel/protocol';
 import { actorOf } from '../../engine/kernel/run';
@@ -75,30 +76,13 @@ export const plainPlace: Place = {
 };
 
 /**
- * Caches the last place of each process, because a place must stay the same object while nothing changes. `outside` names
+ * Caches the last place of each process, because a place must stay the same object while nothing changes. Its inputs are
  * everything that the place depends on besides the process.
  */
-export function placeCache<P extends ProtocolTypes>() {
-  const places = new WeakMap<Process<P>, { readonly outside: string; readonly place: Place }>();
-  return (process: Process<P>, outside: string, find: () => Place): Place => {
-    const known = places.get(process);
-    if (known?.outside === outside) return known.place;
-    const place = find();
-    places.set(process, { outside, place });
-    return place;
-  };
-}
-
-const logRows = new WeakMap<object, { readonly inputs: readonly unknown[]; readonly row: LogRow }>();
+export const placeCache = <P extends ProtocolTypes>() => cacheByInputs<Process<P>, Place>();
 
 /** Keeps the row of a log while its other inputs stay the same. Otherwise each heartbeat would read the whole log again. */
-export function cachedRow(log: object, inputs: readonly unknown[], find: () => LogRow): LogRow {
-  const known = logRows.get(log);
-  if (known?.inputs.every((input, i) => input === inputs[i])) return known.row;
-  const row = find();
-  logRows.set(log, { inputs, row });
-  return row;
-}
+export const cachedRow = cacheByInputs<object, LogRow>();
 
 /** Tells each step of a small protocol with its first sentence. */
 export function plainStory<P extends ProtocolTypes>({ narrate, process: figureOf }: Portrait<P>): Story<P> {

@@ -1,4 +1,4 @@
-import { type AgendaItem, unordered } from '../../engine/kernel/agenda';
+import { type AgendaItem, type InFlight, unordered } from '../../engine/kernel/agenda';
 import type { ProcessId } from '../../engine/kernel/ids';
 import type { ProtocolTypes } from '../../engine/kernel/protocol';
 import { processOf, type World } from '../../engine/kernel/world';
@@ -16,10 +16,9 @@ export const sendersTo = <P extends ProtocolTypes>(
   isMeant: (message: P['message']) => boolean,
 ): readonly ProcessId[] =>
   unordered(world.agenda)
-    .flatMap((item) =>
-      item.type === 'arrive' && item.to === to && item.parcel.type === 'message' && isMeant(item.parcel.message)
-        ? [item]
-        : [],
+    .filter(
+      (item): item is InFlight<P> =>
+        item.type === 'arrive' && item.to === to && item.parcel.type === 'message' && isMeant(item.parcel.message),
     )
-    .toSorted((a, b) => a.sentAt - b.sentAt)
+    .sort((a, b) => a.sentAt - b.sentAt)
     .map(({ from }) => from);

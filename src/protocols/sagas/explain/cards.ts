@@ -55,7 +55,7 @@ const cached = placeCache<Shop>();
 export function place(process: Process<Shop>, world: World<Shop>): Place {
   const { stable } = process.disk;
   const record = shownRecord(stable, world);
-  return cached(process, String(record?.order), () => ({
+  return cached(process, [record?.order], () => ({
     ...plainPlace,
     life: lifeOf(process),
     stance: isRunning(process) ? [stanceOf(process, record)] : [],

@@ -14,7 +14,7 @@ const cached = placeCache<AtomicCommit>();
 export function place(process: CommitProcess, world: World<AtomicCommit>): Place {
   const isBlocked = blockedIn(world).some(({ id }) => id === process.id);
   const tx = shownTransaction(process, world);
-  return cached(process, `${isBlocked} ${tx}`, () => placeNow(process, world, tx, isBlocked));
+  return cached(process, [isBlocked, tx], () => placeNow(process, world, tx, isBlocked));
 }
 
 function placeNow(

@@ -17,9 +17,9 @@ export const decisionToken = (decision: Decision) => token('entry', decision, de
 const voteLabel = (name: string, value: Value): string => (value === 'prepared' ? name : `${name} ✗`);
 
 export function place(member: Member, world: CommitWorld): Place {
-  if (member.kind === 'participant') return cached(member, '', () => participantPlace(member, world));
+  if (member.kind === 'participant') return cached(member, [], () => participantPlace(member, world));
   const chosen = chosenFrom(world.setup.config, savedVotes(world));
-  const outside = `${chosen} ${isOvertaken(member, world)}`;
+  const outside = [...chosen, isOvertaken(member, world)];
   return cached(member, outside, () => leaderPlace(member, world, chosen));
 }
 

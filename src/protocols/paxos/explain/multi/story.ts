@@ -128,7 +128,7 @@ function place(server: Server, world: World<MultiPaxos>): Place {
     (vote, i) => vote !== null && isSame(chosenCommand(world, earlier + i + 1), vote),
   );
   const isOld = context?.lead != null && isReplaced(world, context.lead.ballot);
-  return cached(server, `${chosen} ${isOld}`, () => ({
+  return cached(server, [...chosen, isOld], () => ({
     ...{ ...plainPlace, ...standing(server, world, isOld), life: lifeOf(server), ...cellsOf(server, earlier, chosen) },
     ...laneOf(context?.lead?.ballot ?? stableOf(server).promised, null),
     kept: world.setup.config.acceptors.includes(server.id) ? [keptPromise(server.disk.stable.promised)] : [],

@@ -17,7 +17,7 @@ export function placeIn<P extends Paxos>(
   const cached = placeCache<P>();
   return (member, world) => {
     const learnedIn = firstChosenIn(contextOf(member)?.learned, world);
-    const outside = `${isOvertaken(member, world)} ${isChosen(member.disk.stable.accepted, world)} ${learnedIn}`;
+    const outside = [isOvertaken(member, world), isChosen(member.disk.stable.accepted, world), learnedIn];
     return cached(member, outside, () => ({ ...placeNow(member, world), ...more(member) }));
   };
 }

@@ -23,13 +23,16 @@ export function place(server: Server, world: World<Raft>): Place {
   const overview = overviewOf(world);
   // With two lists, none is the cluster's.
   const own = membersOf(world, server.id);
-  const shared = showsLists(world) ? own : overview.members;
-  const group = showsLists(world) || isVoter(shared, server.id) ? '' : 'others';
+  const hasLists = showsLists(world);
+  const shared = hasLists ? own : overview.members;
+  const group = hasLists || isVoter(shared, server.id) ? '' : 'others';
   const committed = committedIn(overview, stableOf(server).log);
   const called = calledIn(own, shared, server);
-  const outside = `${committed} ${overview.stale.includes(server.id)} ${group} ${called}`;
+  const outside = [committed, overview.stale.includes(server.id), group, called];
   return cached(server, outside, () => ({
-    ...{ ...plainPlace, group, called: called && say(`called.${called}`) },
+    ...plainPlace,
+    group,
+    called: called && say(`called.${called}`),
     ...placeNow(server, world, overview, committed),
   }));
 }
@@ -153,7 +156,9 @@ function cellsOf(server: Server, committed: number, world: World<Raft>): Pick<Pl
     const write = writeIn(command);
     const voters = command?.type === 'members' ? votersOf(command.members).map((id) => nameIn(world, id)) : [];
     return {
-      ...{ slot: index - 1, label: String(term), era: term },
+      slot: index - 1,
+      label: String(term),
+      era: term,
       where: agreeAt(server.disk.stable.log, log, index) ? 'disk' : 'memory',
       committed: index <= known,
       called: {

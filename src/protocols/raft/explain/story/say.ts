@@ -32,7 +32,10 @@ export const finding = (id: string, values: Facts): Finding => findingOf(say(id,
 
 /** A sentence as a part of an answer. */
 export const findingOf = (sentence: Sentence, holds: boolean | null = null): Finding => ({
-  ...{ sentence, holds, count: null, step: null },
+  sentence,
+  holds,
+  count: null,
+  step: null,
 });
 
 /** The value for a sentence that counts voters. It may call them servers only if every server votes. */

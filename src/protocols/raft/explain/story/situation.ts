@@ -1,7 +1,9 @@
 import type { WhatIf } from '../../../../engine/contract/story';
+import type { InFlight } from '../../../../engine/kernel/agenda';
 import { isShipped } from '../../../../engine/kernel/code';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import { inFlight } from '../../../../engine/kernel/intervene';
+import { oncePer } from '../../../../engine/kernel/once-per';
 import type { Sentence } from '../../../../engine/kernel/sentence';
 import { hasCutLink, isRunning, nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { unusual } from '../../../shared/key-sentences';
@@ -47,8 +49,9 @@ export function situationIn(world: World<Raft>): readonly Claim[] {
 export function tooFew(world: World<Raft>): Claim | null {
   const all = world.processes.flatMap((server) => (isUp(server) ? [server.id] : []));
   const lists = all.map((id) => membersOf(world, id));
+  if (lists.some((each) => areEnough(each, all))) return null;
   const members = [overviewOf(world).members, ...lists].find((each) => !areEnough(each, all));
-  if (members === undefined || lists.some((each) => areEnough(each, all))) return null;
+  if (members === undefined) return null;
   const voters = votersOf(members);
   const up = voters.filter((id) => all.includes(id));
   const values = {
@@ -222,15 +225,14 @@ function canVoteFor(world: World<Raft>, server: Server, term: number, voter: Pro
   if (termOf(server) < term) return true;
   if (stateOf(server) !== 'candidate') return false;
   const hasAsked = server.disk.stable.term === term;
-  return (
-    !hasAsked ||
-    contextOf(own)?.stable.votedFor === server.id ||
-    inFlight(world).some(
-      ({ from, to, parcel }) =>
-        from === server.id && to === voter && parcel.type === 'message' && parcel.message.type === 'RequestVote',
-    )
-  );
+  if (!hasAsked || contextOf(own)?.stable.votedFor === server.id) return true;
+  return voteRequests(world).some(({ from, to }) => from === server.id && to === voter);
 }
+
+/** Each candidate is checked against each voter, and `inFlight` sorts the whole agenda. */
+const voteRequests = oncePer((world: World<Raft>): readonly InFlight<Raft>[] =>
+  inFlight(world).filter(({ parcel }) => parcel.type === 'message' && parcel.message.type === 'RequestVote'),
+);
 
 /** A majority has an entry of an older term. It is not committed yet, because a server without it could still win. */
 export function oldEntry(world: World<Raft>): Claim | null {

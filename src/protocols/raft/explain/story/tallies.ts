@@ -6,7 +6,7 @@ import { isRunning, nameIn, processOf, type World } from '../../../../engine/ker
 import { majority } from '../../../shared/quorum';
 import { sendersTo } from '../../../shared/upcoming';
 import { entryAt, lastIndex, termAt } from '../../model/log';
-import { type Members, poll } from '../../model/members';
+import type { Members } from '../../model/members';
 import type { RaftMessage } from '../../model/messages';
 import { holds } from '../../model/rules';
 import type { Raft, RaftContext } from '../../model/state';
@@ -119,8 +119,12 @@ const votes = oncePer((world: World<Raft>): readonly Tally[] => {
     const of = say(isFirst ? 'tally.asksFirst' : 'tally.votes', { name: nameIn(world, server.id) });
     return [
       {
-        ...{ of, by: server.id, slot: null, value: null },
-        ...{ era: 'vacant', note: oldVote ?? (isWriting ? say('tally.writing', of.values) : null) },
+        of,
+        by: server.id,
+        slot: null,
+        value: null,
+        era: 'vacant',
+        note: oldVote ?? (isWriting ? say('tally.writing', of.values) : null),
         ...counted(
           world,
           context.stable.log.memberships.at(-1)?.members,
@@ -278,9 +282,10 @@ function counted(
   // The page has named the voters in the order of their votes, and shows only as many as are needed.
   const all = [...new Set([...have, ...coming])];
   return {
-    enough: poll(members, Object.fromEntries(have.map((id) => [id, true]))) === 'won',
+    enough: areEnough(members, have),
     quorums: lists.map((ids, i) => ({
-      ...{ name: names[i] ?? null, need: majority(ids.length) },
+      name: names[i] ?? null,
+      need: majority(ids.length),
       ...amongVoters(processes, ids),
       ...(showsAllComing && { showsAllComing }),
       have: all.filter((id) => ids.includes(id)).map((id) => ({ id, coming: !have.includes(id) })),

@@ -24,7 +24,7 @@ export function place(process: Process<Service>, world: World<Service>): Place {
     return isReadOnly(process) ? asReadOnly(usual) : usual;
   }
   const isOver = hasLost(world, process);
-  return cached(process, String(isOver), () => ({
+  return cached(process, [isOver], () => ({
     ...plainPlace,
     group: 'clients',
     kept: null,

@@ -1,4 +1,5 @@
 import { unordered } from '../../../../engine/kernel/agenda';
+import { cacheByInputs } from '../../../../engine/kernel/cache-by-inputs';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import { at, last, lowerBound, slice, type Vector } from '../../../../engine/kernel/vector';
 import type { World } from '../../../../engine/kernel/world';
@@ -23,7 +24,7 @@ export interface Committed {
  * committed if every server that could win an election has it on disk, and if a leader has counted these disks.
  */
 export function committedBefore(world: World<ZooKeeper>): Committed {
-  const { log, length } = sharedByWinners(world.processes, configIn(world));
+  const { log, length } = sharedByWinnersIn(world);
   let known = { log, length: 0 };
   for (const server of world.processes) {
     const context = contextOf(server);
@@ -76,9 +77,19 @@ function lastCounted({ setup, processes, requests, agenda }: World<ZooKeeper>): 
  */
 export function survivors(world: World<ZooKeeper>, committed: Committed): readonly Transaction[] {
   if (world.setup.rulesOff.includes('most-recent-leads') || allowsTwoQuorums(world)) return [];
-  const { log, length } = sharedByWinners(world.processes, configIn(world));
+  const { log, length } = sharedByWinnersIn(world);
   return [...slice(log, committed.length, Math.max(committed.length, length))];
 }
+
+const cachedByDisks = cacheByInputs<ZooKeeperConfig, Committed>();
+
+/** Most steps of an election change no disk, and need no new sorting of the logs. */
+const sharedByWinnersIn = (world: World<ZooKeeper>): Committed =>
+  cachedByDisks(
+    configIn(world),
+    world.processes.map(({ disk }) => disk.stable),
+    () => sharedByWinners(world.processes, configIn(world)),
+  );
 
 function sharedByWinners(processes: readonly Stored[], config: ZooKeeperConfig): Committed {
   const voters = processes.filter(({ id }) => config.voters.includes(id)).sort(compareLogs);

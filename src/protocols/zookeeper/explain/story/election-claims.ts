@@ -3,6 +3,7 @@ import { lifeOf, type Past } from '../../../../engine/contract/story';
 import { wordTerm } from '../../../../engine/contract/word-term';
 import { unordered } from '../../../../engine/kernel/agenda';
 import type { ProcessId } from '../../../../engine/kernel/ids';
+import { oncePer } from '../../../../engine/kernel/once-per';
 import type { Sentence } from '../../../../engine/kernel/sentence';
 import { toArray } from '../../../../engine/kernel/vector';
 import { isRunning, nameIn, processOf, type World } from '../../../../engine/kernel/world';
@@ -69,10 +70,13 @@ function unledClaim(world: World<ZooKeeper>, { config, candidate }: Overview): C
   return claimOf('unled', winner.id, values, { because, about: about(winner.id, ...followers) });
 }
 
+/** A step changes one server, so the votes that the others have received need no new count. */
+const hasEnoughVotes = oncePer(hasQuorumOfVotes);
+
 /** None of these servers is in its final wait. Says why, if enough votes have reached one of them all the same. */
 function whyUncounted(world: World<ZooKeeper>, ids: readonly ProcessId[]): Sentence | null {
   const hasEnough = (server: Server | undefined): boolean =>
-    isRunning(server) && 'looking' in server.state.value && hasQuorumOfVotes(server.state.context);
+    isRunning(server) && 'looking' in server.state.value && hasEnoughVotes(server.state.context);
   return ids.some((id) => hasEnough(processOf(world, id))) ? surprise('countsLater') : null;
 }
 

@@ -66,6 +66,7 @@ export function majoritySide(world: World<ZooKeeper>, ids: readonly ProcessId[])
   let unreached = world.processes.map(({ id }) => id).filter((id) => ids.includes(id));
   while (isQuorum(config, unreached)) {
     const others = beyondFirst(world, unreached);
+    if (others.length === 0) return unreached;
     const side = unreached.filter((id) => !others.includes(id));
     if (isQuorum(config, side)) return side;
     unreached = others;
@@ -79,8 +80,9 @@ function beyondFirst(world: World<ZooKeeper>, ids: readonly ProcessId[]): Proces
   let beyond = ids.slice(1);
   for (const from of reached) {
     if (beyond.length === 0) break;
-    reached.push(...beyond.filter((id) => !isCut(world, from, id)));
-    beyond = beyond.filter((id) => isCut(world, from, id));
+    const cutOff: ProcessId[] = [];
+    for (const id of beyond) (isCut(world, from, id) ? cutOff : reached).push(id);
+    beyond = cutOff;
   }
   return beyond;
 }

@@ -22,7 +22,13 @@ export function place(server: Server, world: World<ZooKeeper>): Place {
   const overview = overviewOf(world);
   const { log, length } = overview.committed;
   const shared = sharedLength(log, logOf(server), length);
-  const outside = `${shared} ${shared === logOf(server).length ? length : ''} ${isStale(overview, server)} ${ballotLook(server, world)} ${isLost(world, server)}`;
+  const outside = [
+    shared,
+    shared === logOf(server).length ? length : null,
+    isStale(overview, server),
+    ballotLook(server, world),
+    isLost(world, server),
+  ];
   return cached(server, outside, () => placeNow(server, world));
 }
 
@@ -33,7 +39,9 @@ function ballotLook(server: Server, world: World<ZooKeeper>): string {
   const context = contextOf(server);
   if (context?.role !== null) return '';
   const { leader, peerEpoch } = context.election.proposal;
-  return `${leader === adoptedCandidate(world)} ${peerEpoch === sharedEpoch(world)}`;
+  const hasEpoch = peerEpoch !== sharedEpoch(world);
+  if (leader === adoptedCandidate(world)) return hasEpoch ? 'final with epoch' : 'final';
+  return hasEpoch ? 'open with epoch' : 'open';
 }
 
 function placeNow(server: Server, world: World<ZooKeeper>): Place {
@@ -132,12 +140,12 @@ function cellsOf(
     const { zxid, body } = txn;
     const isOnDisk = slot < history.length && hasWrite(onDisk, zxid);
     return {
-      ...{ slot, label: shortZxid(zxid), era: epochOf(zxid) },
-      ...{
-        where: isOnDisk ? 'disk' : 'memory',
-        committed: isKnownTo(server, slot, zxid, world),
-        ...(!isTyped(txn) && { writes: 'path' in body ? body.path : body.type }),
-      },
+      slot,
+      label: shortZxid(zxid),
+      era: epochOf(zxid),
+      where: isOnDisk ? 'disk' : 'memory',
+      committed: isKnownTo(server, slot, zxid, world),
+      ...(!isTyped(txn) && { writes: 'path' in body ? body.path : body.type }),
     };
   });
   return { cells, earlier };

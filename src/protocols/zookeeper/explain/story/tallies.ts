@@ -48,8 +48,12 @@ function votes(world: World<ZooKeeper>, { config, leads, electors }: Overview): 
   const counted = counters.length > 0 ? say('note.countedBy', { who: counters.map((id) => nameIn(world, id)) }) : null;
   return [
     {
-      ...{ of: say('tally.votes', { name: nameIn(world, candidate) }), by: counters[0] ?? 'nobody' },
-      ...{ slot: null, value: null, era: 'vacant', enough: isEnough },
+      of: say('tally.votes', { name: nameIn(world, candidate) }),
+      by: counters[0] ?? 'nobody',
+      slot: null,
+      value: null,
+      era: 'vacant',
+      enough: isEnough,
       note: counted ?? (isEnough ? say('note.notCounted') : null),
       quorums: quorumsOf(config, { have, coming: [], whyNot }, listName(world, config)),
     },
@@ -63,7 +67,13 @@ function countsOf(world: World<ZooKeeper>, { id, role, context }: Lead): readonl
   const count = (of: Sentence, have: readonly ProcessId[], senders: readonly ProcessId[] = []): Tally => {
     const coming = senders.filter((sid) => !have.includes(sid) && config.voters.includes(sid));
     return {
-      ...{ of, by: id, slot: null, value: null, era: 'vacant', note: null, enough: isQuorum(config, have) },
+      of,
+      by: id,
+      slot: null,
+      value: null,
+      era: 'vacant',
+      note: null,
+      enough: isQuorum(config, have),
       quorums: quorumsOf(config, { have, coming, whyNot }, listName(world, config)),
     };
   };
@@ -132,7 +142,8 @@ function quorumsOf(config: ZooKeeperConfig, { have, coming, whyNot }: Count, lis
     const isMember = (id: ProcessId): boolean => members.includes(id);
     const missing = members.filter((id) => !have.includes(id) && !coming.includes(id));
     return {
-      ...{ name, need },
+      name,
+      need,
       ...(config.observers.length > 0 && { hasNonVoters: true }),
       have: [
         ...have.filter(isMember).map((id) => ({ id, coming: false })),
@@ -161,7 +172,10 @@ function neededIn(config: ZooKeeperConfig, group: readonly ProcessId[], have: re
 }
 
 const why = (id: string, values: Facts): Finding => ({
-  ...{ sentence: say(`why.${id}`, { ...values, count: 1 }), holds: false, count: null, step: null },
+  sentence: say(`why.${id}`, { ...values, count: 1 }),
+  holds: false,
+  count: null,
+  step: null,
 });
 
 /** Why a voter does not count for a leader, or not yet. */

@@ -43,7 +43,7 @@ export function lookForLeader(turn: Turn): void {
     },
     departure: null,
   });
-  because(turn, 'round-begins', { round, ...voteFacts(initial, 'own'), quorum: quorumSize(config) });
+  because(turn, 'round-begins', { round, ...voteFacts.own(initial), quorum: quorumSize(config) });
   reach(turn, 'electionStarted', { sid: self, round });
   propose(turn);
   countVotes(turn);
@@ -132,8 +132,8 @@ function weighLooking(turn: Turn, from: ProcessId, vote: Notification): void {
       theirs: vote.electionEpoch,
       own: election.round,
       adopts: theirsWins,
-      ...voteFacts(vote, 'their'),
-      ...voteFacts(election.initial, 'own'),
+      ...voteFacts.their(vote),
+      ...voteFacts.own(election.initial),
     });
     change(turn, {
       round: vote.electionEpoch,
@@ -146,8 +146,8 @@ function weighLooking(turn: Turn, from: ProcessId, vote: Notification): void {
     const isPreferable = isPreferred(context, vote, election.proposal);
     because(turn, isPreferable ? 'vote-better' : 'vote-kept', {
       from,
-      ...voteFacts(vote, 'their'),
-      ...voteFacts(election.proposal, 'own'),
+      ...voteFacts.their(vote),
+      ...voteFacts.own(election.proposal),
     });
     if (isPreferable) {
       change(turn, { proposal: bare(vote, election.round) });
@@ -215,7 +215,7 @@ export function keepWaiting(turn: Turn, { from, message }: Received): void {
 /** No better vote has arrived, so the proposal wins. */
 export function decide(turn: Turn): void {
   const { election } = turn.context;
-  because(turn, 'votes-final', { waited: finalizeWait, ...voteFacts(election.proposal, 'winning') });
+  because(turn, 'votes-final', { waited: finalizeWait, ...voteFacts.winning(election.proposal) });
   settle(turn, { ...election.proposal, electionEpoch: election.round });
 }
 

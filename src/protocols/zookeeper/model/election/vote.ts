@@ -59,8 +59,15 @@ export function supporters(
   return found;
 }
 
-export const voteFacts = (vote: Vote, prefix: string) => ({
-  [`${prefix}Leader`]: vote.leader,
-  [`${prefix}Zxid`]: shortZxid(vote.zxid),
-  [`${prefix}PeerEpoch`]: vote.peerEpoch < 0 ? null : vote.peerEpoch,
-});
+/** A vote as the facts of a rule. Each name is written out, because every ballot records two votes and computed keys are slow. */
+export const voteFacts = {
+  own: (vote: Vote) => ({ ownLeader: vote.leader, ownZxid: shortZxid(vote.zxid), ownPeerEpoch: epochIn(vote) }),
+  their: (vote: Vote) => ({ theirLeader: vote.leader, theirZxid: shortZxid(vote.zxid), theirPeerEpoch: epochIn(vote) }),
+  winning: (vote: Vote) => ({
+    winningLeader: vote.leader,
+    winningZxid: shortZxid(vote.zxid),
+    winningPeerEpoch: epochIn(vote),
+  }),
+};
+
+const epochIn = ({ peerEpoch }: Vote): number | null => (peerEpoch < 0 ? null : peerEpoch);
