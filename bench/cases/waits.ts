@@ -7,14 +7,15 @@ import { shippedScenarios } from '../../src/cli/shipped';
 import { perform } from '../../src/engine/scenario/play';
 import { readScript } from '../../src/engine/scenario/read-script';
 import { tell } from '../../src/engine/story/telling';
-import { homeworkOf, tasksFor } from '../../src/features/practice/model/homework';
-import { poseHomework } from '../../src/features/practice/model/pose-task';
+import { homeworkOf } from '../../src/features/practice/model/homework';
+import { marksOf } from '../../src/features/practice/model/homework-grades';
 import { todaysTask } from '../../src/features/practice/model/task';
 import { pressButton } from '../../src/state/player/acts/buttons';
 import { liveCluster } from '../../src/state/player/live/live-fixture';
 import { toldRun } from '../../src/state/player/story/told-run';
 import { stopwatch } from '../stopwatch';
 import { measureCheck } from './checker';
+import { measureProtocol } from './protocol';
 import { measureSeek } from './seek';
 
 const waits = {
@@ -22,6 +23,11 @@ const waits = {
   'kill, ZooKeeper, 25 servers': () => killMs('zookeeper', 25),
   'kill, Raft, 5 servers': () => killMs('raft', 5),
   'kill, Raft, 25 servers': () => killMs('raft', 25),
+  'later kill, ZooKeeper, 5 servers': () => laterKillMs('zookeeper', 5),
+  'later kill, ZooKeeper, 25 servers': () => laterKillMs('zookeeper', 25),
+  'later kill, Raft, 5 servers': () => laterKillMs('raft', 5),
+  'later kill, Raft, 25 servers': () => laterKillMs('raft', 25),
+  'a minute of Raft, 5 servers': raftMinuteMs,
   'all shipped runs': shippedRunsMs,
   checker: checkerMs,
   grading: gradingMs,
@@ -30,9 +36,12 @@ const waits = {
 export type WaitName = keyof typeof waits;
 
 /** From the first press of Kill to the whole story of the election. */
-function killMs(protocol: string, servers: number): number {
+function killMs(protocol: string, servers: number, seed = 1): number {
   const entry = entries.find((each) => each.protocol.id === protocol);
-  const { get, leave } = liveCluster(`---\nprotocol: ${protocol}\nservers: ${servers}\n---\nrun settled`, entry);
+  const { get, leave } = liveCluster(
+    `---\nprotocol: ${protocol}\nservers: ${servers}\nseed: ${seed}\n---\nrun settled`,
+    entry,
+  );
   toldRun(get());
   const lap = stopwatch();
   if (!pressButton(get(), 'kill')) throw new Error('the leader can be killed');
@@ -41,6 +50,23 @@ function killMs(protocol: string, servers: number): number {
   const { ownMs } = lap();
   leave();
   return ownMs;
+}
+
+/** The mean of the kills after the first, each in a new cluster with another seed. A small cluster needs more for a steady figure. */
+function laterKillMs(protocol: string, servers: number): number {
+  const [, ...later] = Array.from({ length: servers > 5 ? 4 : 21 }, (_, i) => killMs(protocol, servers, i + 1));
+  return later.reduce((sum, ms) => sum + ms) / later.length;
+}
+
+/** The processor time of all threads for a simulated minute with a write every 100 ms. */
+function raftMinuteMs(): number {
+  const { processorMs, simulatedMs } = measureProtocol({
+    name: 'raft',
+    servers: 5,
+    steps: 100_000,
+    warmUpSteps: 20_000,
+  });
+  return (processorMs / simulatedMs) * 60_000;
 }
 
 /** Simulates and tells each of them. */
@@ -63,12 +89,14 @@ async function checkerMs(): Promise<number> {
 
 /** Grading finds the right answers by making each student's own runs. This class has 100 students, with one task of each kind. */
 async function gradingMs(): Promise<number> {
-  const { library, must } = await import('../../test/study/fixture');
+  const { library } = await import('../../test/study/fixture');
   const ids = ['who-leads', 'kinds-of-znodes', 'two-phases-in-order', 'be-the-voter', 'stop-all-writes'];
   const homework = homeworkOf({ title: 'Week 3', tasks: ids.map((id) => todaysTask(library.questions, id, 1)) });
   const lap = stopwatch();
-  for (let student = 0; student < 100; student++)
-    for (const task of tasksFor(homework, String(student))) must(poseHomework(task, library));
+  for (let student = 0; student < 100; student++) {
+    const handedIn = { student: String(student), answers: ids.map(() => [0]) };
+    if (marksOf(homework, { rows: [] }, handedIn, library).includes(null)) throw new Error('each task gets a mark');
+  }
   return lap().ownMs;
 }
 

@@ -7,16 +7,21 @@ import { median } from '../statistics';
 import type { Bench } from './context';
 
 const group = 'what users wait for, in Node';
-/** The most that each may take, as a multiple of its time in version 0.5.0, whose machines had an interpreter of their own. */
+/** The most that each may take, as a multiple of its time in version 0.6.0, which called XState for every event. */
 const goals: Readonly<Record<WaitName, number>> = {
   'kill, ZooKeeper, 5 servers': 1,
   'kill, ZooKeeper, 25 servers': 1,
   'kill, Raft, 5 servers': 1,
   'kill, Raft, 25 servers': 1,
-  'all shipped runs': 0.9,
-  checker: 1.5,
-  grading: 1.5,
-  'jump, p99': 3,
+  'later kill, ZooKeeper, 5 servers': 0.7,
+  'later kill, ZooKeeper, 25 servers': 0.7,
+  'later kill, Raft, 5 servers': 0.7,
+  'later kill, Raft, 25 servers': 0.7,
+  'a minute of Raft, 5 servers': 0.37,
+  'all shipped runs': 1,
+  checker: 1,
+  grading: 0.6,
+  'jump, p99': 1,
 };
 const runs = 3;
 
