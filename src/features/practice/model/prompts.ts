@@ -1,10 +1,10 @@
-import { actorOf, rewind } from '../../../engine/kernel/run';
+import { actorOf, momentAfter, rewind } from '../../../engine/kernel/run';
 import { last, slice } from '../../../engine/kernel/vector';
 import { nameIn } from '../../../engine/kernel/world';
 import { type Course, follow } from '../../../engine/questions/course';
 import { newStepCount, type StepCount } from '../../../engine/questions/limits';
 import { fail, succeed, type Tried, tryEach } from '../../../engine/questions/mistake';
-import { firstPast, pastsOf, readGoal, readTest, type Test } from '../../../engine/questions/probe';
+import { pastsOf, readGoal, readTest, type Test } from '../../../engine/questions/probe';
 import { type Question, textsOf } from '../../../engine/questions/question';
 import type { Line, Named } from '../../../engine/questions/study-file';
 import { filled, shuffled, type Values } from '../../../engine/questions/values';
@@ -45,13 +45,20 @@ export function theOneOf(options: readonly Named[], course: Course): Tried<strin
 }
 
 function orderOf(options: readonly Named[], course: Course): Tried<string> {
-  const events = tryEach(options, (option) => {
-    const test = readTest(course, option);
+  const tests = options.map((option) => ({ option, test: readTest(course, option) }));
+  // One pass for all options, because each pass can replay the run.
+  const firstSteps = new Map<Named, number>();
+  for (const past of pastsOf(course)) {
+    for (const { option, test } of tests)
+      if (test.ok && !firstSteps.has(option) && test.value(past)) firstSteps.set(option, past.steps.length);
+    if (firstSteps.size === options.length) break;
+  }
+  const events = tryEach(tests, ({ option, test }) => {
     if (!test.ok) return test;
-    const past = firstPast(course, test.value);
-    return past
-      ? succeed({ ...option, step: past.steps.length })
-      : fail(option.place, option.text, 'study.expected.happens');
+    const step = firstSteps.get(option);
+    return step === undefined
+      ? fail(option.place, option.text, 'study.expected.happens')
+      : succeed({ ...option, step });
   });
   if (!events.ok) return events;
   const inOrder = events.value.toSorted((a, b) => a.step - b.step);
@@ -146,7 +153,7 @@ function decisionOf(staged: Staged, after: AnyTrace, answer: string): Prompt {
     ...{ input: 'choice', past, answer, accepts: equalTo(answer) },
     ...openingOf(question, values),
     options: optionsOf(staged, question.options),
-    after: rewind(judged.trace, after.steps.length - 1),
+    after: rewind(judged.trace, after.steps.length - 1, step && momentAfter(judged.trace, past.head, step)),
     arrives:
       event?.kind === 'message'
         ? { from: nameIn(past, event.from), tokens: judged.entry.story.tokens(event.message, past.head.world) }
