@@ -39,6 +39,7 @@ export async function makeEmbeds(
     ...embeds,
     await visit((page) => playFrame(page, plain.link)),
     await visit((page) => endFrame(page, plain.link)),
+    await visit(crashFrame),
   ];
 }
 
@@ -66,6 +67,14 @@ export async function endFrame(page: Page, link: string): Promise<Samples['embed
   const moved = await exchange(page, { type: 'step', step }, `report.step === ${step}`);
   const [play, { instant, ...ended }] = await exchange(page, { type: 'play' }, "report.type === 'ended'");
   return { address, first, talk: [moved, [play, ended]] };
+}
+
+/** A frame that has prepared a crash point. It waits at the request, and already has the steps up to the outcome. */
+export async function crashFrame(page: Page): Promise<Samples['embeds']> {
+  const where: Asked = [{ type: 'where' }, 'step'];
+  const frame = await talk(page, '?embed#scenario=s-2pc-1&crash=all-voted', [where]);
+  const step = Number(frame.first.steps);
+  return { ...frame, talk: [...frame.talk, await exchange(page, { type: 'step', step }, `report.step === ${step}`)] };
 }
 
 async function exchange(page: Page, message: Message, condition: string): Promise<readonly [Message, Message]> {

@@ -21,6 +21,7 @@ it('finds the releases by their folders', () => {
     expect.arrayContaining([
       '243f39a2',
       '5d6ba22c',
+      '5d6ba22c-more',
       '9b521261',
       '9b521261-more',
       'bbfd09a7',
