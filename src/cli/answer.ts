@@ -1,27 +1,13 @@
-import type { Readable, Writable } from 'node:stream';
 import { createTranslator } from '../engine/i18n/translator';
 import { provideSandbox } from '../engine/kernel/decision';
 import { printable, printableLine } from '../engine/text/printable';
 import { engineVersion } from '../engine/trace-formats/version';
 import type { Request } from './arguments';
+import type { Answer, Terminal } from './contract';
 import { loadTexts } from './load-texts';
 import { withOutputFile } from './output-file';
 import { refuse } from './refuse';
 import { sandbox } from './sandbox';
-
-/** The result of a command: standard output, standard error and exit status. */
-export interface Answer {
-  readonly status: 0 | 1 | 2 | 3;
-  readonly output: Iterable<string>;
-  readonly errors: readonly string[];
-}
-
-/** For the commands that read or write before they answer. */
-export interface Terminal {
-  readonly input: Readable & { readonly isTTY?: boolean };
-  readonly output: Writable;
-  readonly errors: Writable;
-}
 
 /** Runs any command. It loads only the code, the protocols and the texts that this request needs. */
 export async function answer(request: Request, terminal: Partial<Terminal> = {}): Promise<Answer> {

@@ -26,7 +26,7 @@ import { repeat } from '../engine/kernel/run';
 import type { Sentence } from '../engine/kernel/sentence';
 import { nameIn } from '../engine/kernel/world';
 import type { Script } from '../engine/scenario/script';
-import type { Answer } from './answer';
+import type { Answer } from './contract';
 import type { Hint } from './counterexample';
 import { harmIn } from './harm';
 

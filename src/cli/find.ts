@@ -3,8 +3,8 @@ import type { Result } from '../features/search/model/findable';
 import { findablesOf } from '../features/search/model/findables';
 import { search } from '../features/search/model/search';
 import { indexOf } from '../features/search/model/search-index';
-import type { Answer } from './answer';
 import type { Request } from './arguments';
+import type { Answer } from './contract';
 import { loadSearchLibrary } from './search-library';
 
 /** Prints what the search of the page finds. */

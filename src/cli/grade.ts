@@ -18,8 +18,8 @@ import { type Homework, handoutSchema } from '../features/practice/model/homewor
 import { type ReadData, readData } from '../features/practice/model/read-json';
 import { hasCodes } from '../features/practice/model/scan-codes';
 import { namedRevision, type Task } from '../features/practice/model/task';
-import type { Answer } from './answer';
 import { speechIn } from './ask';
+import type { Answer } from './contract';
 import { gradeCodes } from './grade-codes';
 import { type GradeRequest, libraryFor, reportAnswer } from './grading';
 import { largestScenario, readFile } from './read-source';

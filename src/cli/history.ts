@@ -5,8 +5,8 @@ import { type Verdict, verdictOn } from '../engine/histories/verdict';
 import { noteText, verdictText } from '../engine/histories/verdict-text';
 import { lineText } from '../engine/histories/write-history';
 import { createTranslator, type Translate } from '../engine/i18n/translator';
-import type { Answer } from './answer';
 import type { Request } from './arguments';
+import type { Answer } from './contract';
 import { readFile } from './read-source';
 import { firstOf, refuse } from './refuse';
 

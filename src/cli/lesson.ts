@@ -13,8 +13,8 @@ import { performLesson, performShipped } from '../engine/lessons/perform-lesson'
 import type { Library } from '../engine/lessons/staging';
 import { succeed } from '../engine/questions/mistake';
 import { packages } from '../protocols/packages';
-import type { Answer } from './answer';
 import type { Request } from './arguments';
+import type { Answer } from './contract';
 import { shippedLessonFiles, shippedLessons, shippedLibrary } from './lesson-files';
 import { loadEntries } from './load-entries';
 import { asText, type ReadSource, readBytes, readFirstBytes } from './read-source';

@@ -1,6 +1,6 @@
 import { ReadStream } from 'node:fs';
 import { setImmediate, setTimeout } from 'node:timers/promises';
-import type { Terminal } from './answer';
+import type { Terminal } from './contract';
 
 /** An endless input must get answers too. */
 const mostLines = 10_000;

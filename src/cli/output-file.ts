@@ -1,7 +1,7 @@
 import { accessSync, closeSync, constants, existsSync, openSync, realpathSync, statSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import type { Answer } from './answer';
 import type { Request } from './arguments';
+import type { Answer } from './contract';
 import { errorCode } from './error-code';
 import { inPieces } from './in-pieces';
 import { refuse } from './refuse';

@@ -3,7 +3,7 @@ import { createTranslator, type Translate } from '../engine/i18n/translator';
 import type { Facts } from '../engine/kernel/protocol';
 import type { Diagnostic } from '../engine/scenario/problem';
 import { problemText } from '../engine/scenario/transcript';
-import type { Answer } from './answer';
+import type { Answer } from './contract';
 
 /** Rejects the input. `id` is a text of the catalogue `cli` that says why. */
 export function refuse(language: LanguageTag, id: string, values: Facts = {}): Answer {

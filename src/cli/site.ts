@@ -1,9 +1,9 @@
 import { existsSync, lstatSync, mkdirSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { createTranslator } from '../engine/i18n/translator';
-import type { Answer } from './answer';
 import type { Request } from './arguments';
 import { builtPage, isBuilt, isHashed } from './built-page';
+import type { Answer } from './contract';
 import { errorCode } from './error-code';
 import { refuse } from './refuse';
 import { replaceFile } from './replace-file';

@@ -3,7 +3,7 @@ import type { Translate } from '../../engine/i18n/translator';
 import type { Sentence } from '../../engine/kernel/sentence';
 import type { Library } from '../../engine/lessons/staging';
 import type { Content } from '../../engine/sharing/one-file/content';
-import type { Answer } from '../answer';
+import type { Answer } from '../contract';
 
 export interface Packing {
   /** What messages call the source. */
