@@ -5,9 +5,9 @@ import { hasCutLink, nameIn } from '../../engine/kernel/world';
 import { currentTrace, worldAtPlayhead } from '../../engine/runs/selectors';
 import type { Telling } from '../../engine/story/telling';
 import { buttonsOf } from '../player/acts/buttons';
-import type { PlayerState } from '../player/contract';
+import type { PlayedPoint, PlayerState } from '../player/contract';
 import { hasQuickPace } from '../player/story/pace';
-import { type PlayedPoint, playedPoint } from '../player/story/played-point';
+import { playedPoint } from '../player/story/played-point';
 import { headlineScene } from '../player/story/played-run';
 import { toldRun } from '../player/story/told-run';
 

@@ -1,7 +1,6 @@
 import type { ScenarioSource } from '../../engine/runs/registry';
 import { currentTrace } from '../../engine/runs/selectors';
-import type { Done } from '../player/acts/history';
-import type { Player, PlayerStore } from '../player/contract';
+import type { Done, Player, PlayerStore } from '../player/contract';
 import { hasEnded } from '../player/playback/transport';
 import { checkDialogs, checkRoute, routeFor } from './checking';
 import { isAsScripted } from './compare/lock-step';

@@ -1,21 +1,20 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { JoinRefusal } from '../../engine/contract/joining';
+import type { Fate } from '../../engine/contract/receipt';
 import type { Act } from '../../engine/kernel/act';
 import type { Instant, ProcessId, StepIndex } from '../../engine/kernel/ids';
 import type { ProtocolTypes } from '../../engine/kernel/protocol';
 import type { Sentence } from '../../engine/kernel/sentence';
 import type { AnyTrace } from '../../engine/runs/any-trace';
+import type { CrashStart } from '../../engine/runs/crash-points/start';
+import type { Strike } from '../../engine/runs/crash-points/strike';
 import type { MadeRun } from '../../engine/runs/made-run';
 import type { CommandProblem, Notice } from '../../engine/runs/notice';
 import type { Registry, ScenarioSource } from '../../engine/runs/registry';
 import type { Selection, View } from '../../engine/runs/view';
-import type { Done } from './acts/history';
-import type { Life } from './live/life';
+import type { Scale } from '../../engine/story/reading';
+import type { LiveStretch } from './live/live-stretch';
 import type { Playback } from './playback/playback';
-import type { ThrottledPosition } from './position';
-import type { PartlyTold } from './story/partly-told';
-import type { PlayedPoint } from './story/played-point';
-import type { ReachedPoint } from './story/star-point';
 
 export type Language = 'en' | 'zh-CN';
 
@@ -70,6 +69,66 @@ export interface PlayerState extends MadeRun, View, Manner {
   /** What undo and redo restore. The newest is last. */
   readonly undoable: readonly Done[];
   readonly redoable: readonly Done[];
+}
+
+export type Position = Pick<MadeRun, 'branches' | 'branch' | 'step' | 'playhead'>;
+
+export interface ThrottledPosition extends Position {
+  /** For how long lists have shown it. */
+  readonly ageMs: number;
+}
+
+/** A moment after the end of a story. Its branches are copies, which nothing saves or exports. */
+export interface Life extends Position {
+  readonly stretch: Scale & (LiveStretch | Pick<LiveStretch, 'trace' | 'again' | 'rush' | 'quietSince'>);
+  /** The last step before the first stretch. */
+  readonly storyEnd: StepIndex;
+  /** Where the stretch before it has ended. Null in the first one. */
+  readonly before: Position | null;
+  readonly isPaused: boolean;
+  /** Why it has paused without the user: nothing is due, or the copy has become too long. */
+  readonly halt: 'idle' | 'long' | null;
+}
+
+/** An act whose story is not told yet. Meanwhile the page shows the act with its sentence, and the playhead waits there. */
+export interface PartlyTold {
+  readonly whole: AnyTrace;
+  readonly step: StepIndex;
+  /** The part that the page tells for now. */
+  readonly beginning: AnyTrace;
+  /** Null if the story is short enough for one frame. */
+  readonly work: Iterator<void> | null;
+  /** The frames that have begun since the act. The first one only paints it. */
+  readonly frames: number;
+}
+
+export interface ReachedPoint {
+  readonly start: CrashStart;
+  readonly struck: Strike;
+}
+
+export interface PlayedPoint extends Strike {
+  readonly start: CrashStart;
+  /** The last step of its story, and the fate of the request there. */
+  readonly endsAt: StepIndex;
+  readonly fate: Fate | null;
+  /** When it started, the user had not watched a point of this protocol. */
+  readonly isFirst: boolean;
+  /** The stage has shown its outcome. */
+  readonly isWatched: boolean;
+}
+
+/** What undo restores: the run and the view. Versions of a trace share their steps, so this needs little memory. */
+export type Remembered = Position &
+  Pick<
+    PlayerState,
+    'entry' | 'scenario' | 'title' | 'summary' | 'notes' | 'scriptEnd' | 'furthest' | 'explainsScript' | 'isTabRun'
+  >;
+
+/** A change, and the run before it (for undo) or after it (for redo). */
+export interface Done {
+  readonly what: string;
+  readonly run: Remembered;
 }
 
 export type AddedClient = { readonly ok: true; readonly client: ProcessId } | JoinRefusal;

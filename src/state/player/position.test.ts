@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { instant, stepIndex } from '../../engine/kernel/ids';
-import { type ThrottledPosition, throttle, throttleMs } from './position';
+import type { ThrottledPosition } from './contract';
+import { throttle, throttleMs } from './position';
 
 const place = (step: number): Omit<ThrottledPosition, 'ageMs'> => ({
   branches,

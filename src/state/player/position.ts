@@ -7,15 +7,11 @@
 import { instant } from '../../engine/kernel/ids';
 import { oncePer } from '../../engine/kernel/once-per';
 import type { AnyWorld } from '../../engine/runs/any-trace';
-import type { MadeRun } from '../../engine/runs/made-run';
 import { currentTrace, worldAtPlayhead } from '../../engine/runs/selectors';
 import { stepAt } from '../../engine/runs/timeline';
 import type { Interval } from '../../engine/story/pacing';
-import type { Player, PlayerState } from './contract';
-import type { Life } from './live/life';
+import type { Life, Player, PlayerState, Position, ThrottledPosition } from './contract';
 import { playedRun } from './story/played-run';
-
-export type Position = Pick<MadeRun, 'branches' | 'branch' | 'step' | 'playhead'>;
 
 /** A position as a run stores it, in whole microseconds. */
 export const storedPosition = ({ branches, branch, step, playhead }: Position): Position => ({
@@ -56,11 +52,6 @@ export const atThrottledPosition = oncePer((state: Player): Player => {
   const { ageMs: _, ...position } = state.throttled;
   return { ...state, ...position };
 });
-
-export interface ThrottledPosition extends Position {
-  /** For how long lists have shown it. */
-  readonly ageMs: number;
-}
 
 export const throttleMs = 125;
 

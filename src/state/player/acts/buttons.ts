@@ -8,8 +8,8 @@ import { isRunning, nameIn, processOf, sidesOf } from '../../../engine/kernel/wo
 import type { AnyWorld } from '../../../engine/runs/any-trace';
 import { repairs } from '../../../engine/runs/repairs';
 import { worldAtPlayhead } from '../../../engine/runs/selectors';
-import type { Player, PlayerState } from '../contract';
-import { type ReachedPoint, starPoint } from '../story/star-point';
+import type { Player, PlayerState, ReachedPoint } from '../contract';
+import { starPoint } from '../story/star-point';
 
 export type ButtonId = 'kill' | 'write' | 'split' | 'restore';
 type AnyAct = Act<ProtocolTypes>;

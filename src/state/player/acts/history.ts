@@ -1,19 +1,10 @@
 import type { Branch } from '../../../engine/runs/made-run';
 import type { Notice } from '../../../engine/runs/notice';
 import { isSameRun } from '../../../engine/runs/same-run';
-import type { PlayerActions, PlayerState } from '../contract';
+import type { PlayerActions, PlayerState, Remembered } from '../contract';
 import type { Store } from '../playback/transport';
 import { newsOf } from '../position';
 import { headingIn } from '../story/heading';
-
-/** What undo restores: the run and the view. Versions of a trace share their steps, so this needs little memory. */
-export type Remembered = Readonly<ReturnType<typeof runOf>>;
-
-/** A change, and the run before it (for undo) or after it (for redo). */
-export interface Done {
-  readonly what: string;
-  readonly run: Remembered;
-}
 
 /** Users rarely undo more actions than this. */
 export const longestHistory = 200;
@@ -71,7 +62,7 @@ function asKnownNow(branch: Branch, present: readonly Branch[]): Branch {
   return isSameStory && isLonger ? { ...branch, trace: grown.trace } : branch;
 }
 
-export function runOf(state: PlayerState) {
+export function runOf(state: PlayerState): Remembered {
   const { entry, scenario, title, summary, notes, scriptEnd, furthest, explainsScript, isTabRun } = state;
   const { branches, branch, playhead, step } = newsOf(state.life) ?? state;
   return {

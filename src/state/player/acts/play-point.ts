@@ -5,9 +5,9 @@ import { findPoint, loadCrashTable } from '../../../engine/runs/crash-points/lis
 import type { CrashStart } from '../../../engine/runs/crash-points/start';
 import { strike } from '../../../engine/runs/crash-points/strike';
 import type { Work } from '../../../engine/runs/crash-points/work';
-import type { PlayerState } from '../contract';
+import type { PlayedPoint, PlayerState } from '../contract';
 import type { Store } from '../playback/transport';
-import { type PlayedPoint, playedPoint } from '../story/played-point';
+import { playedPoint } from '../story/played-point';
 import { keptStart, originOf } from '../story/point-origin';
 import { showPoint } from './show-point';
 

@@ -1,27 +1,14 @@
-import { instant, type StepIndex } from '../../../engine/kernel/ids';
+import { instant } from '../../../engine/kernel/ids';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { lastStep, stepAt } from '../../../engine/runs/timeline';
-import { instantAt, lengthOf, type Scale, secondAt } from '../../../engine/story/reading';
+import { instantAt, lengthOf, secondAt } from '../../../engine/story/reading';
 import { withTrace } from '../branches/branches';
-import type { PlayerState } from '../contract';
-import type { Position } from '../position';
+import type { Life, PlayerState, Position } from '../contract';
 import { isBroken } from '../run/advance';
 import { livesOn } from '../story/story-end';
 import { heartbeatLoop } from './heartbeat-loop';
-import { firstStretch, type LiveStretch, stretchAfter } from './live-stretch';
+import { firstStretch, stretchAfter } from './live-stretch';
 import { scaleOf } from './stretch-scale';
-
-/** A moment after the end of a story. Its branches are copies, which nothing saves or exports. */
-export interface Life extends Position {
-  readonly stretch: Scale & (LiveStretch | Pick<LiveStretch, 'trace' | 'again' | 'rush' | 'quietSince'>);
-  /** The last step before the first stretch. */
-  readonly storyEnd: StepIndex;
-  /** Where the stretch before it has ended. Null in the first one. */
-  readonly before: Position | null;
-  readonly isPaused: boolean;
-  /** Why it has paused without the user: nothing is due, or the copy has become too long. */
-  readonly halt: 'idle' | 'long' | null;
-}
 
 /** Rising terms never loop. Without a pause, a forgotten tab would fill the memory, and the next link would open slowly. */
 export const mostUnattendedSteps = 5_000;

@@ -7,9 +7,9 @@ import { currentTrace } from '../../../engine/runs/selectors';
 import { beforeFirst, endOf, instantOf, lastStep, stepBefore } from '../../../engine/runs/timeline';
 import type { Reading } from '../../../engine/story/reading';
 import { withTrace } from '../branches/branches';
-import type { Player, PlayerActions, PlayerState } from '../contract';
+import type { Player, PlayerActions, PlayerState, Position } from '../contract';
 import { lifeAfter, lived } from '../live/life';
-import { atViewPosition, newsOf, type Position, storedPosition, throttle } from '../position';
+import { atViewPosition, newsOf, storedPosition, throttle } from '../position';
 import {
   advance,
   type Halt,

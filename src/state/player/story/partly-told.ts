@@ -1,21 +1,8 @@
-import type { StepIndex } from '../../../engine/kernel/ids';
 import { rewind } from '../../../engine/kernel/run';
 import type { AnyTrace } from '../../../engine/runs/any-trace';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { tellInParts } from '../../../engine/story/telling';
-import type { PlayerState } from '../contract';
-
-/** An act whose story is not told yet. Meanwhile the page shows the act with its sentence, and the playhead waits there. */
-export interface PartlyTold {
-  readonly whole: AnyTrace;
-  readonly step: StepIndex;
-  /** The part that the page tells for now. */
-  readonly beginning: AnyTrace;
-  /** Null if the story is short enough for one frame. */
-  readonly work: Iterator<void> | null;
-  /** The frames that have begun since the act. The first one only paints it. */
-  readonly frames: number;
-}
+import type { PartlyTold, PlayerState } from '../contract';
 
 /** In a larger cluster, an election has more steps, and each takes longer to tell. */
 const mostProcessesAtOnce = 9;

@@ -1,22 +1,7 @@
-import type { Fate } from '../../../engine/contract/receipt';
-import type { StepIndex } from '../../../engine/kernel/ids';
 import { at, last } from '../../../engine/kernel/vector';
-import type { CrashStart } from '../../../engine/runs/crash-points/start';
-import type { Strike } from '../../../engine/runs/crash-points/strike';
 import { currentTrace, runUpTo } from '../../../engine/runs/selectors';
 import { receiptOf } from '../../../engine/story/receipts';
-import type { PlayerState, PlayerStore } from '../contract';
-
-export interface PlayedPoint extends Strike {
-  readonly start: CrashStart;
-  /** The last step of its story, and the fate of the request there. */
-  readonly endsAt: StepIndex;
-  readonly fate: Fate | null;
-  /** When it started, the user had not watched a point of this protocol. */
-  readonly isFirst: boolean;
-  /** The stage has shown its outcome. */
-  readonly isWatched: boolean;
-}
+import type { PlayedPoint, PlayerState, PlayerStore } from '../contract';
 
 type Played = Pick<PlayerState, 'playedPoints' | 'branches' | 'branch' | 'step'>;
 

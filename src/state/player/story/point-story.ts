@@ -7,8 +7,8 @@ import { endOf, instantOf, stepAt } from '../../../engine/runs/timeline';
 import type { KeyScene } from '../../../engine/story/key-scenes';
 import { withElectionAt, withHeadline, withShortElection } from '../../../engine/story/point-keys';
 import { lengthOf, type Scale, secondAt } from '../../../engine/story/reading';
-import type { PlayerState } from '../contract';
-import { type PlayedPoint, playedPoint } from './played-point';
+import type { PlayedPoint, PlayerState } from '../contract';
+import { playedPoint } from './played-point';
 import { toldRun } from './told-run';
 
 /** From the request of a crash point to its outcome. */

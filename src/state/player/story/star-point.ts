@@ -3,17 +3,12 @@ import { isByHand } from '../../../engine/kernel/by-hand';
 import { at } from '../../../engine/kernel/vector';
 import { finish } from '../../../engine/messages/finish';
 import { type CrashStart, type Origin, startAt, startingSteps } from '../../../engine/runs/crash-points/start';
-import { type Strike, strike } from '../../../engine/runs/crash-points/strike';
+import { strike } from '../../../engine/runs/crash-points/strike';
 import { cached, type Work } from '../../../engine/runs/crash-points/work';
 import { currentTrace, runUpTo } from '../../../engine/runs/selectors';
-import type { PlayerState } from '../contract';
+import type { PlayerState, ReachedPoint } from '../contract';
 import { isUntouchedTab, keptStart, originOf } from './point-origin';
 import { livesOn } from './story-end';
-
-export interface ReachedPoint {
-  readonly start: CrashStart;
-  readonly struck: Strike;
-}
 
 /** The point that Kill plays now. Null if it strikes at once. */
 export function starPoint(state: PlayerState): ReachedPoint | null {

@@ -2,7 +2,7 @@ import { type CSSProperties, type JSX, useState } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import type { Act } from '../../../engine/kernel/act';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
-import type { Done } from '../../../state/player/acts/history';
+import type { Done } from '../../../state/player/contract';
 import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
 import { returnsFocus } from '../../controls/return-focus';
 import type { Measures } from '../../layout/measures';
