@@ -6,6 +6,8 @@ import { useDialogId, usePage } from '../state/page/use-page';
 import { IsKeyInHeader } from '../ui/caption/header-key';
 import { OpenFilesContext } from '../ui/files/use-open-files';
 import { RunLibraryContext } from '../ui/hooks/run-library';
+import { late } from '../ui/late/late';
+import { MissingWorkbench } from '../ui/modal/missing-dialog';
 import {
   AddToLecture,
   Answer,
@@ -22,12 +24,17 @@ import {
   StopsDialog,
   Story,
   ToolDialog,
-  Workbench,
 } from './late-parts';
 import { loadVisit } from './load-visit';
 import { PageFrame } from './page-frame';
 import { runLibrary } from './run-library';
 import { Screen } from './screens';
+
+const Workbench = late(
+  async () => (await import('./workbench')).Workbench,
+  MissingWorkbench,
+  () => null,
+);
 
 export const App = ({ page }: { readonly page: PageStore }): JSX.Element => (
   <PageFrame page={page}>

@@ -1,4 +1,4 @@
-import { type ComponentType, Fragment, type JSX, useEffect } from 'react';
+import { type ComponentType, type JSX, useEffect } from 'react';
 import { loadExportTexts, loadRowTexts } from '../engine/i18n/load-texts';
 import type { Registry } from '../engine/runs/registry';
 import type { Workshop } from '../state/page/compare/second-run';
@@ -7,11 +7,11 @@ import { currentState } from '../state/page/current-run';
 import { usePair } from '../state/page/use-page';
 import { AfterRunContext } from '../ui/caption/onward';
 import { browserClock } from '../ui/hooks/browser-clock';
-import { framed, type Load } from '../ui/late/framed';
 import { forgettingFailure, late } from '../ui/late/late';
-import { MissingDialog, MissingPresenter, MissingWorkbench } from '../ui/modal/missing-dialog';
+import { MissingDialog, MissingPresenter } from '../ui/modal/missing-dialog';
 import { StoryPage } from '../ui/page/story-page';
 import { lateExplainer } from './late-explainer';
+import { atDesk } from './late-lectures';
 import { lateListing } from './late-listing';
 import { loadVisit } from './load-visit';
 import { loadedRegistry, loadProtocols } from './registry';
@@ -29,11 +29,6 @@ export const Presenter = late(async () => withWorkshop((await views()).ProtocolP
 export const PageBars = late(pageBars, () => null);
 const NextInLesson = late(
   async (page) => (await import('./next-in-lesson')).nextInLessonOver(page),
-  () => null,
-);
-export const Workbench = late(
-  async () => (await import('./workbench')).Workbench,
-  MissingWorkbench,
   () => null,
 );
 export const WhyPanel = late(async () => (await views()).ProtocolWhy);
@@ -59,10 +54,6 @@ export const ToolDialog = late(toolOfAll, MissingDialog);
 export const AddToLecture = late(
   atDesk(async () => (await import('../features/lecture/ui/add-dialog')).AddDialog),
   MissingDialog,
-);
-export const LectureList = late(
-  atDesk(async () => (await import('../features/lecture/ui/lecture-list')).LectureList),
-  Fragment,
 );
 export const FindPage = late(searching, MissingDialog, WaitingSearch);
 
@@ -93,11 +84,6 @@ async function searching(page: PageStore) {
     forgettingFailure(lateExplainer(currentState(page).entry.protocol.id)).catch(() => null),
   ]);
   return searchOver(page, earlierRuns(page));
-}
-
-/** A view of the user's lectures. */
-export function atDesk<Props extends object>(load: Load<Props>): Load<Props> {
-  return framed(load, async (page) => (await import('./lectures')).deskFrame(page));
 }
 
 async function toolOfAll(page: PageStore) {

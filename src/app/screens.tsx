@@ -8,7 +8,7 @@ import { factsOf, placeOf } from '../state/page/routes';
 import { framed, type Load } from '../ui/late/framed';
 import { type LatePart, late } from '../ui/late/late';
 import { WaitingScreen } from '../ui/screen/waiting-screen';
-import { atDesk } from './late-parts';
+import { atDesk } from './late-lectures';
 import { fetchLesson } from './load-lesson';
 import { useReopenings } from './own-rule/guard-code';
 
@@ -75,7 +75,7 @@ function screen<Props extends object>(load: Load<Props>): LatePart<Props> {
 }
 
 function inCourse<Props extends object>(load: Load<Props>): LatePart<Props> {
-  return screen(framed(load, async (page) => (await import('./course')).courseFrame(page)));
+  return screen(framed(load, async (page) => (await import('./course-frame')).courseFrame(page)));
 }
 
 function inStudy<Props extends object>(load: Load<Props>): LatePart<Props> {

@@ -1,7 +1,7 @@
 import type { JSX } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import { Button } from '../../../ui/controls';
-import type { Course } from '../../course/ui/use-course';
+import { type Course, usePractise } from '../../course/ui/use-course';
 import type { Miss } from '../model/misses';
 
 interface MissListProps {
@@ -12,6 +12,7 @@ interface MissListProps {
 
 export function MissList({ misses, course }: MissListProps): JSX.Element {
   const t = useWords();
+  const practise = usePractise();
   const isPractised = course?.questions.some(({ id }) => misses.some(({ practice }) => practice.includes(id)));
   return (
     <>
@@ -26,7 +27,7 @@ export function MissList({ misses, course }: MissListProps): JSX.Element {
       {isPractised && (
         <p className="class-buttons">
           {t('class.misses.listed')}
-          <Button kind="primary" data-testid="class-practise" onClick={() => course?.practise({ lesson: null })}>
+          <Button kind="primary" data-testid="class-practise" onClick={() => practise({ lesson: null })}>
             {t('class.misses.practise')}
           </Button>
         </p>

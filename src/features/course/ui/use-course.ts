@@ -87,8 +87,6 @@ export interface Course {
   lateText(id: string): Promise<Lesson | undefined>;
   /** The list of the user's own lectures. It loads on demand. */
   readonly Lectures: ComponentType;
-  /** Starts a round, and shows it. */
-  practise(practised: Practised): void;
   /** The page that has opened the course. The picture of each stop has another one. */
   readonly main: PageStore;
   readonly clock: Clock;
@@ -100,6 +98,17 @@ export function useCourse(): Course {
   const course = use(CourseContext);
   assert(course !== null, 'the app provides the course');
   return course;
+}
+
+/** Starts a round, and shows it. It is not part of the course, because a round of homework shows views of the course. */
+type Practise = (practised: Practised) => void;
+
+export const PractiseContext = createContext<Practise | null>(null);
+
+export function usePractise(): Practise {
+  const practise = use(PractiseContext);
+  assert(practise !== null, 'the screens of the course can start a round');
+  return practise;
 }
 
 export const useStudyFiles = (): StudyFiles => use(useCourse().lateStudyFiles());

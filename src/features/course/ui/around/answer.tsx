@@ -13,7 +13,7 @@ import { todaysTask } from '../../../practice/model/task';
 import { BuiltFigure } from '../../../practice/ui/figure/built-figure';
 import { watch } from '../../../practice/ui/study-actions';
 import { KeyPointList } from '../lesson/key-points';
-import { useCourse } from '../use-course';
+import { useCourse, usePractise } from '../use-course';
 
 interface AnswerProps {
   readonly source: Subject['source'];
@@ -31,7 +31,8 @@ export const answerElementId = (id: string): string => `points-${id}`;
 /** The key points of a question or a flash card, with its figure. */
 export function Answer({ source, Title, remark, number, isLive, children }: AnswerProps): JSX.Element {
   const t = useWords();
-  const { main, practise, figures } = useCourse();
+  const { main, figures } = useCourse();
+  const practise = usePractise();
   const language = usePage((page) => page.language);
   const keyPoints = keyPointsIn(source, language);
   const id = isLive ? answerElementId(source.id) : undefined;

@@ -10,7 +10,7 @@ import { StripPicture } from '../../../../ui/views/time/strip-picture';
 import { dueOf, readingOf } from '../../../practice/model/progress';
 import { UnsavedBar } from '../../../practice/ui/storage-notes';
 import { lessonToRead, stopToRead } from '../../model/reading-on';
-import { type Course, useCourse, useProgress } from '../use-course';
+import { type Course, useCourse, usePractise, useProgress } from '../use-course';
 import { PlaceLink, useNamed } from './links';
 
 interface ContentsProps {
@@ -64,7 +64,8 @@ const partsOf = ({ lessons: all, strips }: Course): readonly ShownPart[] =>
 function Onward(): JSX.Element {
   const t = useWords();
   const named = useNamed();
-  const { lessons, questions, cardIds, practise } = useCourse();
+  const { lessons, questions, cardIds } = useCourse();
+  const practise = usePractise();
   const progress = useProgress();
   const next = lessonToRead(progress, lessons);
   const due = dueOf(progress, [...questions.map(({ id }) => id), ...cardIds], Date.now()).length;

@@ -4,7 +4,7 @@ import { numberOf } from '../../../../engine/lessons/contents';
 import { followTo } from '../../../../state/page/open-link';
 import { usePage } from '../../../../state/page/use-page';
 import { Button, buttonClass } from '../../../../ui/controls';
-import { type OpenedLesson, useCourse } from '../use-course';
+import { type OpenedLesson, useCourse, usePractise } from '../use-course';
 import { LinkList } from './link-list';
 import { PlaceLink, useNamed } from './links';
 
@@ -12,7 +12,8 @@ import { PlaceLink, useNamed } from './links';
 export function LessonEnd({ lesson }: { readonly lesson: OpenedLesson }): JSX.Element {
   const t = useWords();
   const named = useNamed();
-  const { lessons, main, offers, rulesToWrite, practise } = useCourse();
+  const { lessons, main, offers, rulesToWrite } = useCourse();
+  const practise = usePractise();
   const next = lessons[numberOf(lesson, lessons)];
   const deeper = lesson.links[usePage(({ language }) => language)] ?? [];
   const offered = offers.filter((offer) => offer.lesson === lesson.id);

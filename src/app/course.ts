@@ -1,25 +1,20 @@
 import outline from 'virtual:built/outline';
-import type { ComponentType } from 'react';
 import type { LanguageTag } from '../engine/i18n/languages';
-import { CoursePage } from '../features/course/ui/course-page';
 import type { Course, StudyFiles } from '../features/course/ui/use-course';
 import { browserStudyStore } from '../features/practice/ui/study-storage';
 import { openLogs } from '../features/real-logs/ui/log-files';
 import { rulesToWrite } from '../protocols/rules-to-write';
 import type { PageStore } from '../state/page/contract';
 import { browserClock } from '../ui/hooks/browser-clock';
-import type { FrameProps } from '../ui/late/framed';
-import { keepOffline } from '../ui/late/keep-offline';
 import { lateData } from '../ui/late/late';
 import { loadBuilt } from './built/load-built';
 import { builtFigures } from './figures';
+import { LectureList } from './late-lectures';
 import { lateListing } from './late-listing';
-import { LectureList } from './late-parts';
 import { shippedLessons as lessons } from './lessons';
 import { loadLesson } from './load-lesson';
 import { loadOpenings, loadRun } from './load-run';
 import { loadedRegistry } from './registry';
-import { startRound } from './start-round';
 
 /** The recorded logs that ship with the page show what this lesson teaches. */
 const offers: Course['offers'] = [
@@ -28,14 +23,6 @@ const offers: Course['offers'] = [
 
 /** All screens share it, so that a lesson is performed only once. */
 let only: Course | null = null;
-let keepsLessons = false;
-
-export function courseFrame(main: PageStore): ComponentType<FrameProps> {
-  const course = courseOf(main);
-  if (!keepsLessons) void keepOffline(window, 'lessons', 'from now on');
-  keepsLessons = true;
-  return ({ children }) => <CoursePage course={course}>{children}</CoursePage>;
-}
 
 export function courseOf(main: PageStore): Course {
   only ??= newCourse(main);
@@ -77,7 +64,6 @@ function newCourse(main: PageStore): Course {
     loadedRegistry,
     lateText: lateData(async (id) => lessons.find((each) => each.id === id)?.load()),
     Lectures: LectureList,
-    practise: (practised) => void startRound(main, practised),
     main,
     clock: browserClock(window),
   };

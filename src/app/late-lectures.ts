@@ -1,0 +1,13 @@
+import { Fragment } from 'react';
+import { framed, type Load } from '../ui/late/framed';
+import { late } from '../ui/late/late';
+
+export const LectureList = late(
+  atDesk(async () => (await import('../features/lecture/ui/lecture-list')).LectureList),
+  Fragment,
+);
+
+/** A view of the user's lectures. */
+export function atDesk<Props extends object>(load: Load<Props>): Load<Props> {
+  return framed(load, async (page) => (await import('./lectures')).deskFrame(page));
+}
