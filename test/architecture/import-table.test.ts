@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { importCircles } from './circles';
+import { importCircles, strictCircles } from './circles';
 import { filesPerRow, importViolations, order } from './import-table';
 import { isCode, projectFiles } from './project-files';
 
@@ -27,6 +27,10 @@ describe('the files of the project', () => {
 
   it('import no value in a circle', () => {
     expect(importCircles(files)).toEqual([]);
+  });
+
+  it('have no circle of any imports in the command line, the app and the player', () => {
+    expect(strictCircles(files)).toEqual([]);
   });
 });
 
@@ -77,6 +81,14 @@ describe('a circle', () => {
 
   it.each(["import type { A } from './a';", "const late = () => import('./a');"])('is not closed by %s', (text) => {
     expect(circlesWith(text)).toEqual([]);
+  });
+
+  it.each(['src/cli', 'src/app', 'src/state/player'])('is closed by types and lazy imports in %s', (folder) => {
+    const files = [
+      { path: `${folder}/a.ts`, text: "const late = () => import('./more/b');" },
+      { path: `${folder}/more/b.ts`, text: "import type { A } from '../a';" },
+    ];
+    expect(strictCircles(files)).toEqual([`${folder}/a.ts -> ${folder}/more/b.ts -> ${folder}/a.ts`]);
   });
 });
 
