@@ -34,6 +34,7 @@ export type FormField = {
   /** The id of its text, which can use the limits. Null shows the name from the front matter. */
   readonly label: string | null;
   readonly hint: string | null;
+  /** It is empty if the default depends on another field. An empty answer then keeps that default. */
   readonly initial: string;
 } & (
   | { readonly kind: 'number'; readonly limits: NumberLimits }
@@ -41,10 +42,26 @@ export type FormField = {
   | { readonly kind: 'numbers'; readonly limits: NumberLimits }
   /** A range of time such as `1ms..5ms`. */
   | { readonly kind: 'range' }
+  | TimeShape
   | { readonly kind: 'choice'; readonly choices: readonly Choice[] }
   /** A switch for a rule. `source` says where the rule comes from. */
   | { readonly kind: 'switch'; readonly source: string | null }
 );
+
+/** A setting that is a time. */
+export interface TimeShape {
+  readonly kind: 'time';
+  readonly role: TimeRole;
+  /** The unit of the limits, and of an answer without a unit. The length of a tick is another setting. */
+  readonly unit: 'ms' | 'ticks';
+  /** Whether it has two ends, such as `150ms..300ms`. */
+  readonly isRange: boolean;
+  /** Other settings can narrow them. */
+  readonly limits: NumberLimits;
+}
+
+/** A timeout is how long a process waits before it gives up. An interval is how often it repeats something. */
+export type TimeRole = 'timeout' | 'interval';
 
 export interface NumberLimits {
   readonly from: number;

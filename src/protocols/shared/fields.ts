@@ -135,12 +135,12 @@ function readTiming(field: Field, otherwise: Timing): Timing {
 }
 
 const microseconds: Readonly<Record<string, number>> = { us: 1, ms: 1000, s: 1_000_000, min: 60_000_000 };
-const longestSpan = 60_000_000;
+export const longestSpan = 60_000_000;
 
-/** Reads `1ms..5ms`, or `2ms` for a fixed duration. */
-export function readSpan(field: Field, otherwise: Range): Range {
+/** Reads `1ms..5ms`, or `2ms` for a fixed duration. `text` replaces the value, except in a message. */
+export function readSpan(field: Field, otherwise: Range, text = String(field.value)): Range {
   if (field.value === undefined) return otherwise;
-  const [from = '', to = from, ...rest] = String(field.value).split('..');
+  const [from = '', to = from, ...rest] = text.split('..');
   const [low, high] = [spanIn(from.trim()), spanIn(to.trim())];
   if (low === null || high === null || rest.length > 0 || low > high)
     return refuse(field, `scenario.range ${longestSpan / 1_000_000}s`) ?? otherwise;

@@ -1,7 +1,8 @@
-import type { Choice, FieldGroup, FormField, NumberLimits } from '../../engine/contract/setup-form';
+import type { Choice, FieldGroup, FormField } from '../../engine/contract/setup-form';
 import type { Rule } from '../../engine/kernel/protocol';
 import type { Range, Timing } from '../../engine/kernel/world';
 import { writeSpan } from './fields';
+import type { Setting } from './settings';
 
 // Parts of the setup forms that all protocols share. Their texts are in the catalogue of the builder.
 
@@ -12,9 +13,7 @@ export const numberField = (
   path: readonly string[],
   { label, hint }: Words,
   { from, to, initial }: { readonly from: number; readonly to: number; readonly initial: number },
-): FormField => ({ kind: 'number', path, label, hint, initial: String(initial), limits: whole(from, to) });
-
-export const whole = (from: number, to: number): NumberLimits => ({ from, to, isWhole: true });
+): FormField => ({ kind: 'number', path, label, hint, initial: String(initial), limits: { from, to, isWhole: true } });
 
 /** A field with a few choices. The first is the default. */
 export const choiceField = (
@@ -22,6 +21,18 @@ export const choiceField = (
   { label, hint }: Words,
   choices: readonly [Choice, ...Choice[]],
 ): FormField => ({ kind: 'choice', path, label, hint, initial: choices[0].word, choices });
+
+/** A field for each row of a table of settings. Without `choiceLabel`, a choice shows its words. */
+export const settingFields = (
+  settings: Readonly<Record<string, Setting<unknown>>>,
+  wordsOf: (key: string) => Words,
+  choiceLabel: (key: string, word: string) => string | null = () => null,
+): readonly FormField[] =>
+  Object.entries(settings).map(([key, { shape, initial, write }]) => {
+    const common = { path: ['config', key], ...wordsOf(key), initial: String(write(initial)) };
+    if (shape.kind !== 'choice') return { ...common, ...shape };
+    return { ...common, kind: 'choice', choices: shape.words.map((word) => ({ word, label: choiceLabel(key, word) })) };
+  });
 
 /** Whether all processes start automatically. */
 export const startField: FormField = choiceField(['start'], { label: 'builder.start', hint: null }, [

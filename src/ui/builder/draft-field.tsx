@@ -64,5 +64,8 @@ export function DraftField({ field, value, problem, onChange }: DraftFieldProps)
   );
 }
 
-const inputModeOf = (field: FormField): 'text' | 'numeric' | 'decimal' =>
-  field.kind !== 'number' || field.limits.from < 0 ? 'text' : field.limits.isWhole ? 'numeric' : 'decimal';
+/** A phone shows only digits where the answer needs no sign, dot or unit. */
+function inputModeOf(field: FormField): 'text' | 'numeric' | 'decimal' {
+  if (field.kind === 'time') return field.limits.isWhole ? 'numeric' : 'text';
+  return field.kind !== 'number' || field.limits.from < 0 ? 'text' : field.limits.isWhole ? 'numeric' : 'decimal';
+}

@@ -75,15 +75,24 @@ describe.each(all)('a draft of %s', (_, offer) => {
   });
 
   it('accepts numbers up to the limits, and reports larger ones at their field', () => {
+    // These are upper limits of other times, such as the heartbeat.
+    const roomy = {
+      'config.electionTimeout': '60s',
+      'config.patience': '10min',
+      'config.maxSessionTimeout': '2147483647',
+    };
     const least = Object.fromEntries(
-      fields.flatMap((field) => ('limits' in field ? [[fieldKey(field), String(field.limits.from)]] : [])),
+      fields.flatMap((field) =>
+        'limits' in field ? [[fieldKey(field), roomy[fieldKey(field)] ?? String(field.limits.from)]] : [],
+      ),
     );
     expect(problemsOf(offer, least)).toEqual([]);
     for (const field of fields) {
       if (!('limits' in field)) continue;
       const { from, to } = field.limits;
       const problemsWith = (value: number) => problemsOf(offer, { ...least, [fieldKey(field)]: String(value) });
-      expect(problemsWith(to), fieldKey(field)).toEqual([]);
+      const isRaftHeartbeat = offer.entry.protocol.id === 'raft' && fieldKey(field) === 'config.heartbeat';
+      expect(problemsWith(isRaftHeartbeat ? to - 1 : to), fieldKey(field)).toEqual([]);
       for (const beyond of [from - 1, to + 1])
         expect(problemsWith(beyond).map((problem) => problem.split(' ')[0])).toContain(fieldKey(field));
     }

@@ -79,8 +79,9 @@ function withValue(fields: Fields, [key, ...rest]: readonly string[], value: unk
   };
 }
 
-function valueIn({ kind }: FormField, answer: string): string | readonly string[] {
+function valueIn({ kind, initial }: FormField, answer: string): string | readonly string[] | undefined {
   const text = answer.trim();
+  if (text === '' && initial === '') return undefined;
   if (kind !== 'numbers') return text;
   const list = text
     .replace(/^\[|\]$/g, '')

@@ -1,6 +1,6 @@
 import type { SetupForm } from '../../../engine/contract/setup-form';
 import { explanationOf } from '../../package';
-import { chanceGroup, configGroup, numberField, rulesGroup, startField } from '../../shared/form';
+import { chanceGroup, configGroup, rulesGroup, settingFields, startField } from '../../shared/form';
 import { protocols, type ShopProtocol } from '../model/protocol';
 import { explainer } from './explainer';
 import { chance, settings } from './setup';
@@ -9,9 +9,7 @@ import { say } from './situation';
 export { models } from './reach';
 export { searchHints } from './search-hints';
 
-const fields = Object.entries(settings).map(([key, { from, to, otherwise }]) =>
-  numberField(['config', key], { label: `sagas.scenario.form.${key}`, hint: null }, { from, to, initial: otherwise }),
-);
+const fields = settingFields(settings, (key) => ({ label: `sagas.scenario.form.${key}`, hint: null }));
 
 const formOf = ({ id, rules }: ShopProtocol): SetupForm => ({
   groups: [configGroup([...fields, startField]), chanceGroup(chance), rulesGroup('sagas', rules)],

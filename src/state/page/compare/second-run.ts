@@ -1,4 +1,4 @@
-import { type Answers, fieldKey } from '../../../engine/contract/setup-form';
+import { type Answers, type FormField, fieldKey } from '../../../engine/contract/setup-form';
 import { rewind } from '../../../engine/kernel/run';
 import { asRead } from '../../../engine/runs/front-matter-text';
 import type { MadeRun } from '../../../engine/runs/made-run';
@@ -71,10 +71,15 @@ export function answersFor({ form }: BuildOffer, state: PlayerState): Answers {
   return Object.fromEntries(
     fieldsOf(form).map((field) => {
       const found = texts.get(fieldKey(field));
-      const isPossible = field.kind !== 'choice' || field.choices.some(({ word }) => word === found);
-      return [fieldKey(field), found !== undefined && isPossible ? found : field.initial];
+      return [fieldKey(field), found !== undefined && suits(field, found) ? found : field.initial];
     }),
   );
+}
+
+/** In another protocol, the same key can have other words, or a word instead of a time. */
+function suits(field: FormField, text: string): boolean {
+  if (field.kind === 'choice') return field.choices.some(({ word }) => word === text);
+  return field.kind !== 'time' || /^\d/.test(text);
 }
 
 /** Repeats a run with another setup: the same acts at the same instants. */

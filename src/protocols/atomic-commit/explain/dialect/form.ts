@@ -1,20 +1,12 @@
 import type { FormField, SetupForm } from '../../../../engine/contract/setup-form';
 import type { Protocol } from '../../../../engine/kernel/protocol';
-import {
-  chanceGroup,
-  choiceField,
-  configGroup,
-  numberField,
-  rulesGroup,
-  startField,
-  whole,
-} from '../../../shared/form';
+import { chanceGroup, configGroup, numberField, rulesGroup, settingFields, startField } from '../../../shared/form';
 import { openingBalance } from '../../model/account';
 import { threePhaseCommit, twoPhaseCommit } from '../../model/protocol';
 import type { AtomicCommit, Variant } from '../../model/state';
 import { twoPhaseVariants } from '../../model/variants';
 import { board } from './board';
-import { defaults, largestBalance, longestTimeout, maxParticipants, type timeouts } from './setup-reader';
+import { defaults, largestBalance, maxParticipants, settings, variantSetting } from './setup-reader';
 
 const words = (key: string, hint: string | null = null) => ({
   label: `atomic-commit.scenario.form.${key}`,
@@ -22,30 +14,18 @@ const words = (key: string, hint: string | null = null) => ({
 });
 const hinted = (key: string) => ({ label: null, hint: `atomic-commit.scenario.form.config.${key}` });
 
-const variantField = (variants: readonly Variant[]): FormField => {
-  const [first = 'presumed-nothing', ...others] = variants;
-  const choice = (word: Variant) => ({ word, label: `atomic-commit.scenario.form.variant.${word}` });
-  return choiceField(['config', 'variant'], words('variant'), [choice(first), ...others.map(choice)]);
-};
+const choiceLabel = (key: string, word: string): string => `atomic-commit.scenario.form.${key}.${word}`;
 
 const accountsField: FormField = {
   ...{ kind: 'numbers', path: ['accounts'], ...words('accounts', 'accountsHint') },
-  ...{ initial: String(openingBalance), limits: whole(0, largestBalance) },
+  ...{ initial: String(openingBalance), limits: { from: 0, to: largestBalance, isWhole: true } },
 };
 
-const configChoice = (key: string, first: string, second: string): FormField =>
-  choiceField(['config', key], hinted(key), [
-    { word: first, label: `atomic-commit.scenario.form.${key}.${first}` },
-    { word: second, label: `atomic-commit.scenario.form.${key}.${second}` },
-  ]);
+const { cooperation, heuristic, recovery, terminationTimeout, ...voting } = settings;
 
-const cooperationField: FormField = {
-  ...{ kind: 'switch', path: ['config', 'cooperation'], ...words('config.cooperation') },
-  ...{ initial: defaults.cooperation, source: null },
-};
-
-const timeoutField = (key: (typeof timeouts)[number]): FormField =>
-  numberField(['config', key], hinted(key), { from: 1, to: longestTimeout, initial: defaults[key] });
+const cooperationBox = settingFields({ cooperation }, hinted).map(
+  ({ path, label, hint, initial }): FormField => ({ kind: 'switch', path, label, hint, initial, source: null }),
+);
 
 /** The setup form of a protocol. `config` lists the parameters that the protocol uses. */
 const formOf = (
@@ -59,7 +39,7 @@ const formOf = (
       hint: null,
       isFolded: false,
       fields: [
-        variantField(variants),
+        ...settingFields({ variant: variantSetting(variants) }, words, choiceLabel),
         numberField(['participants'], words('participants'), {
           ...{ from: 1, to: maxParticipants, initial: defaults.participants },
         }),
@@ -77,14 +57,12 @@ const formOf = (
   }),
 });
 
-const voting = ['requestTimeout', 'voteTimeout', 'ackTimeout', 'decisionTimeout'] as const;
-
 export const twoPhaseForm = formOf(twoPhaseCommit, {
   variants: twoPhaseVariants,
-  config: [cooperationField, configChoice('heuristic', 'abort', 'commit'), ...voting.map(timeoutField)],
+  config: [...cooperationBox, ...settingFields({ heuristic, ...voting }, hinted, choiceLabel)],
 });
 export const threePhaseForm = formOf(threePhaseCommit, {
   // A file without a variant means `book`. The form always writes the variant, so it can begin with the original.
   variants: ['skeen', 'book'],
-  config: [configChoice('recovery', 'timer', 'ask'), ...[...voting, 'terminationTimeout' as const].map(timeoutField)],
+  config: settingFields({ recovery, ...voting, terminationTimeout }, hinted, choiceLabel),
 });

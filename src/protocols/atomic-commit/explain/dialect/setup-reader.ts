@@ -2,52 +2,44 @@ import { duration, type ProcessId, processId } from '../../../../engine/kernel/i
 import type { Rule } from '../../../../engine/kernel/protocol';
 import type { Read } from '../../../../engine/kernel/read-result';
 import type { Setup } from '../../../../engine/kernel/world';
-import {
-  checkKeys,
-  elements,
-  type Field,
-  fieldOf,
-  oneOf,
-  readCommon,
-  readSwitch,
-  refuse,
-  wholeNumber,
-} from '../../../shared/fields';
+import { checkKeys, elements, type Field, fieldOf, readCommon, refuse, wholeNumber } from '../../../shared/fields';
+import { choice, onOff, readSettings, type Setting, wholeMs } from '../../../shared/settings';
 import { openingBalance } from '../../model/account';
 import type { AtomicCommit, CommitConfig, Variant } from '../../model/state';
 
 export const maxParticipants = 9;
 export const largestBalance = 1_000_000;
-export const longestTimeout = 600_000;
 export const coordinatorId = processId(0);
 export const participantIds = (count: number): readonly ProcessId[] =>
   Array.from({ length: count }, (_, i) => processId(i + 1));
 
-/**
- * The defaults of a scenario. The timeouts are in milliseconds and long enough that no timer fires without a fault. In the
- * book variant, participants must wait longer than the coordinator: for its `ackTimeout` and two more messages.
- */
 export const defaults = {
   participants: 3,
   seed: 1,
   latency: [duration(1000), duration(5000)],
   disk: [duration(2000), duration(6000)],
-  cooperation: 'off',
-  recovery: 'timer',
-  heuristic: 'abort',
-  requestTimeout: 200,
-  voteTimeout: 40,
-  ackTimeout: 40,
-  decisionTimeout: 100,
-  terminationTimeout: 20,
 } as const;
-export const timeouts = [
-  'requestTimeout',
-  'voteTimeout',
-  'ackTimeout',
-  'decisionTimeout',
-  'terminationTimeout',
-] as const;
+
+const timeout = (initial: number): Setting<number> => wholeMs('timeout', { from: 1, to: 600_000, initial });
+
+/**
+ * The settings after `variant`. The timeouts are long enough that no timer fires without a fault. In the book variant,
+ * participants must wait longer than the coordinator: for its `ackTimeout` and two more messages.
+ */
+export const settings = {
+  cooperation: onOff(false),
+  requestTimeout: timeout(200),
+  voteTimeout: timeout(40),
+  ackTimeout: timeout(40),
+  decisionTimeout: timeout(100),
+  terminationTimeout: timeout(20),
+  recovery: choice(['timer', 'ask']),
+  heuristic: choice(['abort', 'commit']),
+};
+
+/** Each of the two protocols has its own variants. */
+export const variantSetting = ([first = 'presumed-nothing', ...others]: readonly Variant[]): Setting<Variant> =>
+  choice([first, ...others]);
 
 export interface Flavour {
   readonly protocol: string;
@@ -92,24 +84,7 @@ function readAccounts(field: Field, count: number): readonly number[] {
   return elements(field, 'atomic-commit.scenario.accounts').map((element) => wholeNumber(element, limits));
 }
 
-const configKeys: readonly string[] = ['variant', 'cooperation', 'recovery', 'heuristic', ...timeouts];
-
 function readConfig(field: Field, participants: readonly ProcessId[], { variants }: Flavour): CommitConfig {
-  checkKeys(field, configKeys);
-  const first = variants[0] ?? 'presumed-nothing';
-  const time = (key: (typeof timeouts)[number]): number =>
-    wholeNumber(fieldOf(field, key), { from: 1, to: longestTimeout, otherwise: defaults[key] });
-  return {
-    variant: oneOf(fieldOf(field, 'variant'), variants, first),
-    coordinator: coordinatorId,
-    participants,
-    cooperation: readSwitch(fieldOf(field, 'cooperation'), false),
-    recovery: oneOf(fieldOf(field, 'recovery'), ['timer', 'ask'], defaults.recovery),
-    heuristic: oneOf(fieldOf(field, 'heuristic'), ['commit', 'abort'], defaults.heuristic),
-    requestTimeout: time('requestTimeout'),
-    voteTimeout: time('voteTimeout'),
-    ackTimeout: time('ackTimeout'),
-    decisionTimeout: time('decisionTimeout'),
-    terminationTimeout: time('terminationTimeout'),
-  };
+  const values = readSettings(field, { variant: variantSetting(variants), ...settings });
+  return { coordinator: coordinatorId, participants, ...values };
 }

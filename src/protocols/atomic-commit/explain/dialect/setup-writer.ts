@@ -1,8 +1,9 @@
 import type { Setup } from '../../../../engine/kernel/world';
 import { writeRules, writeTiming } from '../../../shared/fields';
+import { writeChangedSettings } from '../../../shared/settings';
 import { openingBalance } from '../../model/account';
-import type { AtomicCommit, CommitConfig } from '../../model/state';
-import { defaults, timeouts } from './setup-reader';
+import type { AtomicCommit } from '../../model/state';
+import { settings } from './setup-reader';
 
 type Data = Readonly<Record<string, unknown>>;
 
@@ -16,16 +17,7 @@ export function writeSetup({ config, processes, seed, start, rulesOff, timing }:
     start,
     seed,
     timing: writeTiming(timing),
-    config: writeConfig(config),
+    config: { variant: config.variant, ...writeChangedSettings(settings, config) },
     ...writeRules(rulesOff),
-  };
-}
-
-function writeConfig(config: CommitConfig): Data {
-  const changed = ([...timeouts, 'recovery', 'heuristic'] as const).filter((key) => config[key] !== defaults[key]);
-  return {
-    variant: config.variant,
-    ...(config.cooperation ? { cooperation: 'on' } : {}),
-    ...Object.fromEntries(changed.map((key) => [key, config[key]])),
   };
 }

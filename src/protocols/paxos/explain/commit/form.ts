@@ -1,15 +1,15 @@
 import type { SetupForm } from '../../../../engine/contract/setup-form';
 import { chanceGroup, configGroup, numberField, rulesGroup, startField } from '../../../shared/form';
 import { rules } from '../../model/commit/rules';
-import { choiceOf, numberOf, quorumsField, timeoutField } from '../dialect/form';
-import { defaults, most } from './setup';
+import { configFields, numberOf, quorumsField } from '../dialect/form';
+import { defaults, most, settings } from './setup';
 
 export const form: SetupForm = {
   groups: [
     {
       ...{ label: 'paxos.form.group', hint: null, isFolded: false },
       fields: [
-        numberOf(['participants'], { from: 1, to: most.participants, initial: defaults.participants }),
+        numberOf('participants', { from: 1, to: most.participants, initial: defaults.participants }),
         numberField(
           ['acceptors'],
           { label: 'paxos.form.acceptors', hint: 'paxos.form.oneAcceptor' },
@@ -19,12 +19,7 @@ export const form: SetupForm = {
       ],
     },
     chanceGroup(defaults),
-    configGroup([
-      quorumsField,
-      choiceOf(['config', 'voteTo'], ['majority', 'all']),
-      choiceOf(['config', 'direct'], ['off', 'on']),
-      timeoutField,
-    ]),
+    configGroup([quorumsField, ...configFields(settings)]),
     rulesGroup('paxos', rules),
   ],
   title: ({ participants = '' }) => ({ id: 'paxos.form.commitTitle', values: { participants: Number(participants) } }),

@@ -5,26 +5,31 @@ import {
   checkKeys,
   type Field,
   fieldOf,
-  oneOf,
   readCommon,
-  readSwitch,
   wholeNumber,
   writeRules,
   writeTiming,
 } from '../../../shared/fields';
+import { choice, onOff, readSettings, writeSettings } from '../../../shared/settings';
 import { paxosCommit } from '../../model/commit/protocol';
 import { rules } from '../../model/commit/rules';
 import type { CommitConfig, CommitStable, PaxosCommit } from '../../model/commit/state';
-import { readBallot, readFrom, readQuorums } from '../dialect/setup-reader';
+import { readBallot, readFrom, readQuorums, timeout } from '../dialect/setup-reader';
 import { writeQuorums } from '../dialect/setup-writer';
 
 export const most = { participants: 7, failures: 4, acceptors: 9 } as const;
-/** Long enough that no timer fires without a fault. */
 export const defaults = {
-  ...{ participants: 3, failures: 1, acceptors: 3, seed: 1, timeout: 60 },
+  ...{ participants: 3, failures: 1, acceptors: 3, seed: 1 },
   latency: [duration(1000), duration(5000)],
   disk: [duration(2000), duration(6000)],
 } as const;
+
+/** The timeout is long enough that no timer fires without a fault. */
+export const settings = {
+  voteTo: choice(['majority', 'all']),
+  direct: onOff(false),
+  timeout,
+};
 
 export function readSetup(fields: Readonly<Record<string, unknown>>): Read<Setup<PaxosCommit>> {
   const root: Field = { value: fields, path: [], problems: [] };
@@ -46,8 +51,7 @@ export function readSetup(fields: Readonly<Record<string, unknown>>): Read<Setup
   // 2F + 1 acceptors survive F failures.
   const size = count('acceptors', 2 * count('failures') + 1);
   const common = readCommon(root, defaults, rules);
-  const field = fieldOf(root, 'config');
-  checkKeys(field, ['voteTo', 'direct', 'timeout']);
+  const values = readSettings(fieldOf(root, 'config'), settings);
   const named = (kind: PaxosCommit['kind'], letter: string, length: number, after: number) =>
     Array.from({ length }, (_, i) => ({ id: processId(after + i + 1), name: `${letter}${i + 1}`, kind }));
   const participants = named('participant', 'P', wanted, 0);
@@ -59,10 +63,9 @@ export function readSetup(fields: Readonly<Record<string, unknown>>): Read<Setup
   const config: CommitConfig = {
     ...{ participants: participants.map(({ id }) => id), leaders, acceptors: ids },
     quorums: readQuorums(fieldOf(root, 'quorums'), ids, common.rulesOff),
-    voteTo: oneOf(fieldOf(field, 'voteTo'), ['majority', 'all'], 'majority'),
+    ...values,
     // Without other acceptors there is no message to save.
-    direct: readSwitch(fieldOf(field, 'direct'), false) && size > 1,
-    timeout: wholeNumber(fieldOf(field, 'timeout'), { from: 1, to: 600_000, otherwise: defaults.timeout }),
+    direct: values.direct && size > 1,
   };
   const processes = [coordinator, ...participants, ...acceptors];
   const disks = fieldOf(root, 'disks');
@@ -87,7 +90,7 @@ export const writeSetup = ({ config, processes, start, seed, timing, rulesOff }:
   ...{ quorums: writeQuorums(config), start, seed },
   ...writeDisks(processes),
   timing: writeTiming(timing),
-  config: { voteTo: config.voteTo, direct: config.direct ? 'on' : 'off', timeout: config.timeout },
+  config: writeSettings(settings, config),
   ...writeRules(rulesOff),
 });
 

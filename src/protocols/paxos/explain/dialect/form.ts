@@ -1,30 +1,35 @@
 import type { FieldGroup, FormField, SetupForm } from '../../../../engine/contract/setup-form';
-import { chanceGroup, choiceField, configGroup, numberField, rulesGroup, startField } from '../../../shared/form';
+import {
+  chanceGroup,
+  choiceField,
+  configGroup,
+  numberField,
+  rulesGroup,
+  settingFields,
+  startField,
+} from '../../../shared/form';
 import { rules } from '../../model/rules';
 import { board } from './board';
-import { defaults, most, quorumNames } from './setup-reader';
+import { defaults, most, quorumNames, settingsFor } from './setup-reader';
 
-type Path = readonly [string] | readonly ['config', string];
-/** The last key of a field names its label. */
-const labelOf = (path: Path) => ({ label: `paxos.form.${path.at(-1)}`, hint: null });
+const labelOf = (key: string) => ({ label: `paxos.form.${key}`, hint: null });
 
-export const numberOf = (path: Path, range: Parameters<typeof numberField>[2]): FormField =>
-  numberField(path, labelOf(path), range);
+export const numberOf = (key: string, range: Parameters<typeof numberField>[2]): FormField =>
+  numberField([key], labelOf(key), range);
 
-/** The labels of the choices are below that of the field, unless `labels` names another key. */
-export function choiceOf(
-  path: Path,
-  [first, ...others]: readonly [string, ...string[]],
-  labels = path.at(-1),
-): FormField {
+/** The labels of the choices are below `labels`. */
+export function quorumsOf([first, ...others]: readonly [string, ...string[]], labels: string): FormField {
   const choice = (word: string) => ({ word, label: `paxos.form.${labels}.${word}` });
-  return choiceField(path, labelOf(path), [choice(first), ...others.map(choice)]);
+  return choiceField(['quorums'], labelOf('quorums'), [choice(first), ...others.map(choice)]);
 }
+
+export const configFields = (settings: Parameters<typeof settingFields>[0]): readonly FormField[] =>
+  settingFields(settings, labelOf, (key, word) => `paxos.form.${key}.${word}`);
 
 /** How many processes have each role. */
 export const roleFields = (initial: typeof defaults): readonly FormField[] =>
   (['proposers', 'acceptors', 'learners'] as const).map((key) =>
-    numberOf([key], { from: key === 'learners' ? 0 : Math.min(1, initial[key]), to: most[key], initial: initial[key] }),
+    numberOf(key, { from: key === 'learners' ? 0 : Math.min(1, initial[key]), to: most[key], initial: initial[key] }),
   );
 
 /** The first groups of all variants for one value. */
@@ -36,10 +41,8 @@ export const groupsWith = (initial: typeof defaults): readonly FieldGroup[] => [
   chanceGroup(initial),
 ];
 
-export const quorumsField = choiceOf(['quorums'], quorumNames, 'sizes');
+export const quorumsField = quorumsOf(quorumNames, 'sizes');
 
-export const patienceField = choiceOf(['config', 'patience'], ['random', 'none']);
-export const timeoutField = numberOf(['config', 'timeout'], { from: 1, to: 600_000, initial: defaults.timeout });
 export const title: SetupForm['title'] = ({ acceptors = '' }) => ({
   ...{ id: 'paxos.form.title', values: { acceptors: Number(acceptors) } },
 });
@@ -48,14 +51,7 @@ export const form: SetupForm = {
   board,
   groups: [
     ...groupsWith(defaults),
-    configGroup([
-      quorumsField,
-      patienceField,
-      choiceOf(['config', 'main'], ['none', 'P1']),
-      choiceOf(['config', 'ahead'], ['off', 'on']),
-      numberOf(['config', 'told'], { from: 0, to: most.servers, initial: 1 }),
-      timeoutField,
-    ]),
+    configGroup([quorumsField, ...configFields(settingsFor(['P1']))]),
     rulesGroup('paxos', rules),
   ],
   title,

@@ -10,10 +10,10 @@ import {
   notBelow,
   oneOf,
   readCommon,
-  readSwitch,
   refuse,
   wholeNumber,
 } from '../../../shared/fields';
+import { choice, onOff, readSettings, whole, wholeMs } from '../../../shared/settings';
 import { doMeet, isQuorum, namedQuorums, type Quorums } from '../../model/quorums';
 import { rules } from '../../model/rules';
 import type { Paxos, PaxosConfig, Proposal, Role, Stable } from '../../model/state';
@@ -21,11 +21,24 @@ import type { Paxos, PaxosConfig, Proposal, Role, Stable } from '../../model/sta
 export const most = { proposers: 5, acceptors: 9, learners: 5, servers: 9 } as const;
 export const maxBallot = 1_000_000;
 type Counts = Readonly<Record<'proposers' | 'acceptors' | 'learners', number>>;
-export const defaults: Counts & Timing & Readonly<Record<'seed' | 'timeout', number>> = {
-  ...{ proposers: 2, acceptors: 3, learners: 1, seed: 1, timeout: 60 },
+export const defaults: Counts & Timing & { readonly seed: number } = {
+  ...{ proposers: 2, acceptors: 3, learners: 1, seed: 1 },
   latency: [duration(2000), duration(8000)],
   disk: [duration(1000), duration(3000)],
 };
+
+/** Two settings that several variants have. */
+export const patience = choice(['random', 'none']);
+export const timeout = wholeMs('timeout', { from: 1, to: 600_000, initial: 60 });
+
+/** `proposers` are the names of those that can be the main one. */
+export const settingsFor = (proposers: readonly string[]) => ({
+  told: whole({ from: 0, to: most.servers, initial: 1 }),
+  patience,
+  main: choice<string>(['none', ...proposers]),
+  ahead: onOff(false),
+  timeout,
+});
 
 const keys = [
   ...['proposers', 'acceptors', 'learners', 'servers', 'quorums', 'disks'],
@@ -33,17 +46,15 @@ const keys = [
 ];
 
 export function readSetup(fields: Readonly<Record<string, unknown>>): Read<Setup<Paxos>> {
-  const { root, field, setup, group, votes } = readGroup(fields, defaults, rules);
+  const { root, setup, group, votes } = readGroup(fields, defaults, rules);
   checkVotes(votes, setup.rulesOff);
-  checkKeys(field, ['told', 'patience', 'main', 'ahead', 'timeout']);
-  const quorums = readQuorums(fieldOf(root, 'quorums'), group.acceptors, setup.rulesOff);
   const proposers = setup.processes.filter(({ id }) => group.proposers.includes(id));
-  const main = oneOf(fieldOf(field, 'main'), ['none', ...proposers.map(({ name }) => name)], 'none');
+  const values = readSettings(fieldOf(root, 'config'), settingsFor(proposers.map(({ name }) => name)));
   const config: PaxosConfig = {
-    ...{ ...group, quorums },
-    told: wholeNumber(fieldOf(field, 'told'), { from: 0, to: most.servers, otherwise: 1 }),
-    main: proposers.find(({ name }) => name === main)?.id ?? null,
-    ahead: readSwitch(fieldOf(field, 'ahead'), false),
+    ...group,
+    ...values,
+    quorums: readQuorums(fieldOf(root, 'quorums'), group.acceptors, setup.rulesOff),
+    main: proposers.find(({ name }) => name === values.main)?.id ?? null,
   };
   return readFrom(root, { protocol: 'paxos', config, ...setup, processes: aboveVotes(setup.processes, votes, config) });
 }
@@ -52,7 +63,7 @@ export function readSetup(fields: Readonly<Record<string, unknown>>): Read<Setup
 export const readFrom = <S>({ problems }: Field, setup: S): Read<S> =>
   problems.length === 0 ? { ok: true, value: setup } : { ok: false, problems };
 
-/** Reads what all variants for one value have: their processes with their disks, and the patience of the proposers. */
+/** Reads what all variants for one value have: their processes with their disks. */
 export function readGroup(
   fields: Readonly<Record<string, unknown>>,
   initial: typeof defaults,
@@ -60,18 +71,10 @@ export function readGroup(
 ) {
   const root: Field = { value: fields, path: [], problems: [] };
   const { members, roles, disks } = readRoles(root, initial);
-  const field = fieldOf(root, 'config');
   const common = readCommon(root, initial, ownRules);
   const votes: ReadVote[] = [];
   const processes = members.map((member) => ({ ...member, stable: readDisk(fieldOf(disks, member.name), votes) }));
-  return {
-    ...{ root, field, votes, setup: { ...common, processes } },
-    group: {
-      ...roles,
-      patience: oneOf(fieldOf(field, 'patience'), ['random', 'none'], 'random'),
-      timeout: wholeNumber(fieldOf(field, 'timeout'), { from: 1, to: 600_000, otherwise: defaults.timeout }),
-    },
-  };
+  return { root, votes, setup: { ...common, processes }, group: roles };
 }
 
 /** Reads the processes, and who has which role. */

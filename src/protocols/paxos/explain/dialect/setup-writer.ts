@@ -1,19 +1,18 @@
 import type { ProtocolTypes } from '../../../../engine/kernel/protocol';
 import type { Setup } from '../../../../engine/kernel/world';
 import { writeRules, writeTiming } from '../../../shared/fields';
+import { writeSettings } from '../../../shared/settings';
 import { namedQuorums, type Quorums } from '../../model/quorums';
 import type { Paxos } from '../../model/state';
+import { settingsFor } from './setup-reader';
 
 /** Writes a setup as front matter. */
 export function writeSetup(setup: Setup<Paxos>) {
-  const { told, patience, main, ahead, timeout } = setup.config;
+  const main = setup.processes.find(({ id }) => id === setup.config.main)?.name ?? 'none';
   return {
     ...writeGroup(setup),
     quorums: writeQuorums(setup.config),
-    config: {
-      ...{ told, patience, main: setup.processes.find(({ id }) => id === main)?.name ?? 'none' },
-      ...{ ahead: ahead ? 'on' : 'off', timeout },
-    },
+    config: writeSettings(settingsFor([main]), { ...setup.config, main }),
   };
 }
 

@@ -2,6 +2,7 @@ import type { Dialect } from '../../../../engine/contract/dialect';
 import type { Read } from '../../../../engine/kernel/read-result';
 import type { Setup } from '../../../../engine/kernel/world';
 import { checkKeys, type Field, fieldOf, isRecord, oneOf, wholeNumber } from '../../../shared/fields';
+import { choice, readSettings, whole, writeSettings } from '../../../shared/settings';
 import { machines } from '../../model/fast/protocol';
 import { doFastMeet, namedSizes } from '../../model/fast/quorums';
 import { rules } from '../../model/fast/rules';
@@ -11,24 +12,30 @@ import { dialectOf } from '../dialect/dialect';
 import {
   aboveVotes,
   checkVotes,
+  patience,
   defaults as paxosDefaults,
   readFrom,
   readGroup,
   refuseQuorums,
+  timeout,
 } from '../dialect/setup-reader';
 import { writeGroup } from '../dialect/setup-writer';
 
 export const defaults = { ...paxosDefaults, acceptors: 4 };
-export const mostFast = 9;
+
+export const settings = {
+  fast: whole({ from: 1, to: 9, initial: 1 }),
+  recovery: choice(recoveries),
+  patience,
+  timeout,
+};
 
 function readSetup(fields: Readonly<Record<string, unknown>>): Read<Setup<FastPaxos>> {
-  const { root, field, setup, group, votes } = readGroup(fields, defaults, rules);
-  checkKeys(field, ['fast', 'recovery', 'patience', 'timeout']);
+  const { root, setup, group, votes } = readGroup(fields, defaults, rules);
+  const { fast: ballots, recovery, ...values } = readSettings(fieldOf(root, 'config'), settings);
   const { proposers, acceptors } = group;
-  const recovery = oneOf(fieldOf(field, 'recovery'), recoveries, 'coordinated');
   // Without a coordinator, the acceptors repair a fast ballot in another one.
   const least = recovery === 'uncoordinated' ? 2 : 1;
-  const ballots = wholeNumber(fieldOf(field, 'fast'), { from: 1, to: mostFast, otherwise: 1 });
   const sizes = readSizes(fieldOf(root, 'quorums'), acceptors.length);
   const quorums = { type: 'fast', ...sizes, ballots: Math.max(least, ballots) } as const;
   checkQuorums(fieldOf(root, 'quorums'), quorums, { acceptors, rulesOff: setup.rulesOff });
@@ -36,7 +43,7 @@ function readSetup(fields: Readonly<Record<string, unknown>>): Read<Setup<FastPa
   checkVotes(classic, setup.rulesOff);
   const learners = new Set([...group.learners, ...proposers, ...(recovery === 'uncoordinated' ? acceptors : [])]);
   const config: FastConfig = {
-    ...{ ...group, quorums, recovery, learners: [...learners], told: learners.size },
+    ...{ ...group, ...values, quorums, recovery, learners: [...learners], told: learners.size },
     ...{ main: proposers[0] ?? null, ahead: true },
   };
   return readFrom(root, {
@@ -71,7 +78,7 @@ function checkQuorums(
 }
 
 function writeSetup(setup: Setup<FastPaxos>) {
-  const { quorums, recovery, patience, timeout, acceptors } = setup.config;
+  const { quorums, acceptors } = setup.config;
   const { classic, fast, ballots } = quorums;
   const name = names.find((each) => {
     const sizes = namedSizes[each](acceptors.length);
@@ -79,7 +86,7 @@ function writeSetup(setup: Setup<FastPaxos>) {
   });
   return {
     ...{ ...writeGroup(setup), quorums: name ?? { classic, fast } },
-    config: { fast: ballots, recovery, patience, timeout },
+    config: writeSettings(settings, { ...setup.config, fast: ballots }),
   };
 }
 

@@ -1,6 +1,7 @@
 import type { Read } from '../../../../engine/kernel/read-result';
 import type { Setup } from '../../../../engine/kernel/world';
-import { checkKeys, type Field, fieldOf, isRecord, oneOf, readCommon, wholeNumber } from '../../../shared/fields';
+import { type Field, fieldOf, isRecord, readCommon, wholeNumber } from '../../../shared/fields';
+import { choice, readSettings, wholeMs, writeSettings } from '../../../shared/settings';
 import { rules } from '../../model/multi/rules';
 import { noSlots, slotsFrom, withVote } from '../../model/multi/slots';
 import type { MultiConfig, MultiPaxos, MultiStable } from '../../model/multi/state';
@@ -21,6 +22,16 @@ export { defaults };
 
 export const mostSlots = 1000;
 
+/** A server must wait for at least two heartbeats. */
+const settingsFor = (heartbeat: number) => ({
+  heartbeat: wholeMs('interval', { from: 1, to: 60_000, initial: 50 }),
+  patience: wholeMs('timeout', { from: 2 * heartbeat, to: 600_000, initial: 150 }),
+  prepares: choice(['once', 'always']),
+});
+
+/** The table with its widest limits. */
+export const settings = settingsFor(1);
+
 /** Unless the front matter names a role, there are three servers with all roles. The form has all keys, and `proposers: 0` for that. */
 export function readSetup(fields: Readonly<Record<string, unknown>>): Read<Setup<MultiPaxos>> {
   const { servers = '3', ...others } = fields;
@@ -31,12 +42,12 @@ export function readSetup(fields: Readonly<Record<string, unknown>>): Read<Setup
   const { proposers, acceptors } = roles;
   const common = readCommon(root, defaults, rules);
   const field = fieldOf(root, 'config');
-  checkKeys(field, ['heartbeat', 'patience', 'prepares']);
-  const heartbeat = wholeNumber(fieldOf(field, 'heartbeat'), { from: 1, to: 60_000, otherwise: 50 });
-  const patience = wholeNumber(fieldOf(field, 'patience'), { from: 2 * heartbeat, to: 600_000, otherwise: 150 });
+  // The heartbeat decides the limits. Its mistakes are reported with the others.
+  const { heartbeat } = readSettings({ ...field, problems: [] }, settings);
+  const { patience, prepares } = readSettings(field, settingsFor(heartbeat));
   const config: MultiConfig = {
     ...{ servers: members.map(({ id }) => id), proposers, acceptors, heartbeat, patience: [patience, 2 * patience] },
-    prepares: oneOf(fieldOf(field, 'prepares'), ['once', 'always'], 'once'),
+    prepares,
     quorums: readQuorums(fieldOf(root, 'quorums'), acceptors, common.rulesOff),
   };
   const votes: ReadVote[] = [];
@@ -69,7 +80,7 @@ function readDisk(field: Field, votes: ReadVote[]): MultiStable {
 
 export const writeSetup = (setup: Setup<MultiPaxos>) => ({
   ...{ ...writeRoles(setup, acceptedOn), quorums: writeQuorums(setup.config) },
-  config: { heartbeat: setup.config.heartbeat, patience: setup.config.patience[0], prepares: setup.config.prepares },
+  config: writeSettings(settings, { ...setup.config, patience: setup.config.patience[0] }),
 });
 
 /** The votes on a disk by slot, as front matter and facts write them. */

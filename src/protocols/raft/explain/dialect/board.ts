@@ -4,7 +4,7 @@ import { nameIn } from '../../../../engine/kernel/world';
 import { boardOf, highestOf } from '../../../shared/board';
 import { lastPosition } from '../../model/log';
 import type { Raft } from '../../model/state';
-import { defaults, maxLog, maxTerm, most } from './setup-reader';
+import { maxLog, maxTerm, most, settings } from './setup-reader';
 import { notation } from './typed-logs';
 
 const fields: readonly CardField[] = [
@@ -26,7 +26,7 @@ export const board: StartBoard = boardOf<Raft>({
   hint: 'raft.board.hint',
   log: { key: 'log', label: 'builder.index', example: '1 1 1 4 4', most: maxLog, notation, entriesOf: (rows) => rows },
   nonVoters: 'learners',
-  shortcuts: [{ label: 'raft.board.oneEntry', key: 'config.batch', on: '1', off: String(defaults.batch) }],
+  shortcuts: [{ label: 'raft.board.oneEntry', key: 'config.batch', on: '1', off: String(settings.batch.initial) }],
   groups(setup) {
     const { voters, learners } = setup.config.members;
     const names = setup.processes.map(({ name }) => name);

@@ -1,4 +1,4 @@
-import { duration, milliseconds, type ProcessId, processId } from '../../../../engine/kernel/ids';
+import { duration, type ProcessId, processId } from '../../../../engine/kernel/ids';
 import type { Read } from '../../../../engine/kernel/read-result';
 import type { Setup } from '../../../../engine/kernel/world';
 import { gap } from '../../../../engine/text/rows/gap';
@@ -11,11 +11,10 @@ import {
   notBelow,
   oneOf,
   readCommon,
-  readSpan,
-  readSwitch,
   refuse,
   wholeNumber,
 } from '../../../shared/fields';
+import { choice, onOff, range, readSettings, span, whole } from '../../../shared/settings';
 import { append, emptyLog, type Log, lastPosition } from '../../model/log';
 import { membersOf } from '../../model/members';
 import { rules } from '../../model/rules';
@@ -31,26 +30,22 @@ export const defaults = {
   ...{ servers: 5, learners: 0, spares: 0, seed: 1 },
   latency: [duration(2000), duration(8000)],
   disk: [duration(1000), duration(3000)],
-  heartbeat: [milliseconds(50), milliseconds(50)],
-  electionTimeout: [milliseconds(150), milliseconds(300)],
-  ...{ snapshotAfter: 0, batch: 64, sessions: 100 },
 } as const;
-export const backOffs = ['one', 'length', 'term', 'hint'] as const;
-export const readPaths = ['read-index', 'log', 'lease', 'leader', 'follower'] as const;
+
+export const settings = {
+  heartbeat: span('interval', 50),
+  electionTimeout: range('timeout', [150, 300]),
+  backOff: choice(['one', 'length', 'term', 'hint']),
+  batch: whole({ from: 1, to: maxLog, initial: 64 }),
+  preVote: onOff(false),
+  checkQuorum: onOff(false),
+  reads: choice(['read-index', 'log', 'lease', 'leader', 'follower']),
+  catchUp: onOff(true),
+  snapshotAfter: whole({ from: 0, to: maxLog, initial: 0 }),
+  sessions: whole({ from: 1, to: maxLog, initial: 100 }),
+};
 
 const keys = ['servers', 'learners', 'spares', 'disks', 'start', 'seed', 'timing', 'config', 'rules'];
-const configKeys = [
-  'heartbeat',
-  'electionTimeout',
-  'backOff',
-  'batch',
-  'preVote',
-  'checkQuorum',
-  'reads',
-  'catchUp',
-  'snapshotAfter',
-  'sessions',
-];
 
 export function readSetup(fields: Readonly<Record<string, unknown>>): Read<Setup<Raft>> {
   const root: Field = { value: fields, path: [], problems: [] };
@@ -78,33 +73,18 @@ export function readSetup(fields: Readonly<Record<string, unknown>>): Read<Setup
   return root.problems.length === 0 ? { ok: true, value: setup } : { ok: false, problems: root.problems };
 }
 
+const timeKeys = ['heartbeat', 'electionTimeout'];
+
 function readConfig(field: Field, voters: readonly ProcessId[], learners: readonly ProcessId[]): RaftConfig {
-  checkKeys(field, configKeys);
-  const time = (key: 'heartbeat' | 'electionTimeout'): readonly [number, number] => {
-    const [from, to] = readSpan(fieldOf(field, key), defaults[key]);
-    return [from / 1000, to / 1000];
-  };
-  const known = field.problems.length;
-  const [heartbeat] = time('heartbeat');
-  const electionTimeout = time('electionTimeout');
+  const { snapshotAfter, ...values } = readSettings(field, settings);
+  const { heartbeat, electionTimeout } = values;
   // A refused time is replaced by its default, which says nothing about the other one.
-  const areRead = field.problems.length === known;
+  const areRead = !field.problems.some(({ path }) => path[0] === 'config' && timeKeys.includes(String(path[1])));
   if (heartbeat < 1) refuse(fieldOf(field, 'heartbeat'), 'raft.scenario.heartbeat');
   // Otherwise every heartbeat comes too late.
   if (areRead && electionTimeout[0] <= heartbeat)
     refuse(fieldOf(field, 'electionTimeout'), `raft.scenario.timeout ${heartbeat}`);
-  const after = wholeNumber(fieldOf(field, 'snapshotAfter'), { from: 0, to: maxLog, otherwise: 0 });
-  return {
-    ...{ members: membersOf(voters, learners), heartbeat, electionTimeout },
-    backOff: oneOf(fieldOf(field, 'backOff'), backOffs, 'one'),
-    batch: wholeNumber(fieldOf(field, 'batch'), { from: 1, to: maxLog, otherwise: defaults.batch }),
-    preVote: readSwitch(fieldOf(field, 'preVote'), false),
-    checkQuorum: readSwitch(fieldOf(field, 'checkQuorum'), false),
-    reads: oneOf(fieldOf(field, 'reads'), readPaths, 'read-index'),
-    catchUp: readSwitch(fieldOf(field, 'catchUp'), true),
-    snapshotAfter: after === 0 ? null : after,
-    sessions: wholeNumber(fieldOf(field, 'sessions'), { from: 1, to: maxLog, otherwise: defaults.sessions }),
-  };
+  return { members: membersOf(voters, learners), ...values, snapshotAfter: snapshotAfter === 0 ? null : snapshotAfter };
 }
 
 /** A disk such as `{term: 3, votedFor: S2, log: [1, 1, 2]}`. A log is written as the terms of its entries. */

@@ -1,15 +1,14 @@
-import { milliseconds } from '../../../../engine/kernel/ids';
 import { slice } from '../../../../engine/kernel/vector';
 import type { Setup } from '../../../../engine/kernel/world';
-import { writeRules, writeSpan, writeTiming } from '../../../shared/fields';
+import { writeRules, writeTiming } from '../../../shared/fields';
+import { writeSettings } from '../../../shared/settings';
 import type { Raft } from '../../model/state';
+import { settings } from './setup-reader';
 
 /** Writes a setup as front matter. Only a fresh setup has disks, and a fresh disk has no snapshot. */
 export function writeSetup({ config, processes, start, seed, timing, rulesOff }: Setup<Raft>) {
-  const { members, heartbeat, electionTimeout, backOff, batch, preVote, checkQuorum } = config;
-  const { reads, catchUp, snapshotAfter, sessions } = config;
+  const { members } = config;
   const known = members.voters.length + members.learners.length;
-  const span = (from: number, to = from): string => writeSpan([milliseconds(from), milliseconds(to)]);
   const disks = processes.flatMap(({ name, stable: { term, votedFor, log } }) => {
     if (term === 0 && log.entries.length === 0) return [];
     const terms = Array.from(slice(log.entries), (entry) => entry.term);
@@ -19,13 +18,7 @@ export function writeSetup({ config, processes, start, seed, timing, rulesOff }:
     ...{ servers: members.voters.length, learners: members.learners.length, spares: processes.length - known },
     ...(disks.length === 0 ? {} : { disks: Object.fromEntries(disks) }),
     ...{ start, seed, timing: writeTiming(timing) },
-    config: {
-      ...{ heartbeat: span(heartbeat), electionTimeout: span(...electionTimeout), backOff, batch },
-      ...{ preVote: onOff(preVote), checkQuorum: onOff(checkQuorum), reads, catchUp: onOff(catchUp) },
-      ...{ snapshotAfter: snapshotAfter ?? 0, sessions },
-    },
+    config: writeSettings(settings, { ...config, snapshotAfter: config.snapshotAfter ?? 0 }),
     ...writeRules(rulesOff),
   };
 }
-
-const onOff = (value: boolean): string => (value ? 'on' : 'off');

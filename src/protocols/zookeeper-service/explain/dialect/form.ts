@@ -1,11 +1,11 @@
 import type { FormField, SetupForm } from '../../../../engine/contract/setup-form';
-import { choiceField, numberField, rulesGroup } from '../../../shared/form';
+import { numberField, rulesGroup, settingFields } from '../../../shared/form';
 import { board } from '../../../zookeeper/explain/dialect/board';
-import { form as ensemble } from '../../../zookeeper/explain/dialect/form';
+import { form as ensemble, settingWords } from '../../../zookeeper/explain/dialect/form';
+import { settings } from '../../../zookeeper/explain/dialect/setup-reader';
 import { service } from '../../model/protocol';
-import { defaultFeatures } from '../../model/state';
 import { toolOf } from '../search-hints';
-import { mostClients } from './setup-reader';
+import { featureSettings, mostClients, numbersFor } from './setup-reader';
 
 const clients = numberField(
   ['clients'],
@@ -13,17 +13,13 @@ const clients = numberField(
   { from: 0, to: mostClients, initial: 2 },
 );
 
-const features = Object.entries(defaultFeatures).map(([key, isOn]): FormField => {
-  const [on, off] = [
-    { word: 'on', label: null },
-    { word: 'off', label: null },
-  ];
-  return choiceField(
-    ['config', key],
-    { label: null, hint: `zookeeper.scenario.form.config.${key}` },
-    isOn ? [on, off] : [off, on],
-  );
-});
+const { minSessionTimeout, maxSessionTimeout, ...others } = numbersFor(settings.tickTime.initial);
+
+const ownFields: readonly FormField[] = [
+  // Their defaults follow `tickTime`.
+  ...settingFields({ minSessionTimeout, maxSessionTimeout }, settingWords).map((field) => ({ ...field, initial: '' })),
+  ...settingFields({ ...others, ...featureSettings }, settingWords),
+];
 
 const suitsClients = ({ path }: FormField): boolean => !path.includes('variant');
 
@@ -34,7 +30,7 @@ export const form: SetupForm = {
   groups: ensemble.groups.map((group, i) => {
     if (i === 0) return { ...group, fields: group.fields.toSpliced(1, 0, clients) };
     if (group.label === 'builder.config')
-      return { ...group, fields: [...group.fields.filter(suitsClients), ...features] };
+      return { ...group, fields: [...group.fields.filter(suitsClients), ...ownFields] };
     return group.label === 'builder.rules' ? rulesGroup('zookeeper', service.rules) : group;
   }),
   title: ({ servers, clients: count }) => ({

@@ -16,6 +16,7 @@ import {
   spanIn,
   wholeNumber,
 } from '../../../shared/fields';
+import { onOff, readSettings, type Settings, whole, wholeMs } from '../../../shared/settings';
 import { serverName } from '../../../zookeeper/explain/dialect/server-names';
 import {
   configKeys,
@@ -48,12 +49,17 @@ const mostZnodes = 20_000;
 
 /** The whole numbers of zoo.cfg that concern clients. ZooKeeper's defaults for the timeouts depend on the tick. */
 export const numbersFor = (tickTime: number) => ({
-  minSessionTimeout: { from: 1, to: 2 ** 31 - 1, otherwise: 2 * tickTime },
-  maxSessionTimeout: { from: 1, to: 2 ** 31 - 1, otherwise: 20 * tickTime },
-  maxClientCnxns: { from: 0, to: 10_000, otherwise: 60 },
-  maxBuffer: { from: 64, to: 2 ** 22, otherwise: 0xfffff },
-  checkInterval: { from: 100, to: 3_600_000, otherwise: 60_000 },
+  minSessionTimeout: wholeMs('timeout', { from: 1, to: 2 ** 31 - 1, initial: 2 * tickTime }),
+  maxSessionTimeout: wholeMs('timeout', { from: 1, to: 2 ** 31 - 1, initial: 20 * tickTime }),
+  maxClientCnxns: whole({ from: 0, to: 10_000, initial: 60 }),
+  maxBuffer: whole({ from: 64, to: 2 ** 22, initial: 0xfffff }),
+  checkInterval: wholeMs('interval', { from: 100, to: 3_600_000, initial: 60_000 }),
 });
+
+/** The rest of the service's settings: the switches of zoo.cfg. */
+export const featureSettings = Object.fromEntries(
+  Object.entries(defaultFeatures).map(([key, isOn]) => [key, onOff(isOn)]),
+) as Settings<Record<Feature, boolean>>;
 
 export const clientDefaults = {
   ...{ shuffle: true, timeout: 30_000, chroot: '', ip: '127.0.0.1', certificate: null },
@@ -103,23 +109,19 @@ function readConfig(root: Field, base: ZooKeeperConfig): ServiceConfig {
   const members = [...base.voters, ...base.observers];
   const spares = readIds(fieldOf(root, 'spares'), { first: Math.max(...members) + 1, least: 0, otherwise: 0 });
   if (spares.some((id) => members.includes(id))) refuse(fieldOf(root, 'spares'), 'scenario.processOnce');
-  const limits = numbersFor(base.tickTime);
-  const number = (key: keyof typeof limits): number => wholeNumber(fieldOf(field, key), limits[key]);
-  const [minSessionTimeout, maxSessionTimeout] = [number('minSessionTimeout'), number('maxSessionTimeout')];
+  // `readSetup` has checked the keys of all parts together.
+  const readPart = <Values>(part: Settings<Values>): Values =>
+    readSettings({ ...field, value: only(field.value, Object.keys(part)) }, part);
+  const numbers = readPart(numbersFor(base.tickTime));
+  const { minSessionTimeout, maxSessionTimeout } = numbers;
   if (minSessionTimeout > maxSessionTimeout)
     refuse(fieldOf(field, 'minSessionTimeout'), `scenario.numberIn 1..${maxSessionTimeout}`);
-  const features = Object.entries(defaultFeatures).map(([key, otherwise]) => [
-    key,
-    readSwitch(fieldOf(field, key), otherwise),
-  ]);
+  const features = readPart(featureSettings);
   const whitelist = fieldOf(field, 'whitelist');
   return {
-    ...{ ...base, spares, minSessionTimeout, maxSessionTimeout },
-    ...{
-      maxClientCnxns: number('maxClientCnxns'),
-      maxBuffer: number('maxBuffer'),
-      checkInterval: number('checkInterval'),
-    },
+    ...base,
+    spares,
+    ...numbers,
     superDigest: textIn(
       fieldOf(field, 'superDigest'),
       (text) => text.split(':').length === 2,
@@ -129,7 +131,7 @@ function readConfig(root: Field, base: ZooKeeperConfig): ServiceConfig {
       whitelist.value === undefined
         ? null
         : elements(whitelist, 'zookeeper.scenario.list').map((word) => oneOf(word, fourLetterWords, 'srvr')),
-    features: Object.fromEntries(features) as Record<Feature, boolean>,
+    features,
     clients: readClients(fieldOf(root, 'clients'), members, [...members, ...spares]),
     znodes: readZnodes(fieldOf(root, 'znodes')),
     programs: readPrograms(fieldOf(root, 'programs')),

@@ -1,11 +1,12 @@
 import type { Setup } from '../../../../engine/kernel/world';
 import { isRecord } from '../../../shared/fields';
+import { writeChangedSettings } from '../../../shared/settings';
 import { serverName } from '../../../zookeeper/explain/dialect/server-names';
 import { writeSetup as writeEnsemble } from '../../../zookeeper/explain/dialect/setup-writer';
 import type { ZooKeeper } from '../../../zookeeper/model/state';
-import { type ClientOptions, defaultFeatures, type Service, type ServiceConfig } from '../../model/state';
+import type { ClientOptions, Service, ServiceConfig } from '../../model/state';
 import { aclText } from '../../model/tree/acl';
-import { clientDefaults, numbersFor } from './setup-reader';
+import { clientDefaults, featureSettings, numbersFor } from './setup-reader';
 
 type Data = Readonly<Record<string, unknown>>;
 
@@ -26,11 +27,11 @@ const withoutEmpty = (data: Data): Data =>
 export function writeSetup(setup: Setup<Service>): Data {
   const { config } = setup;
   const { config: base, ...ensemble } = writeEnsemble(setup as unknown as Setup<ZooKeeper>);
-  const numbers = Object.entries(numbersFor(config.tickTime)).map(([key, { otherwise }]) => [key, otherwise]);
-  const own = changed(
-    { ...config, ...config.features },
-    { ...Object.fromEntries(numbers), ...defaultFeatures, superDigest: null, whitelist: null },
-  );
+  const own = {
+    ...writeChangedSettings(numbersFor(config.tickTime), config),
+    ...changed(config, { superDigest: null, whitelist: null }),
+    ...writeChangedSettings(featureSettings, config.features),
+  };
   const clients = config.clients.map((client) => [client.name, writeClient(client, config)] as const);
   const isPlain = clients.every(([name, options], i) => name === `C${i + 1}` && Object.keys(options).length === 0);
   const znodes = config.znodes.map(({ path, data, acl, children }) => [

@@ -1,4 +1,5 @@
-import { configLimits } from '../../../zookeeper/explain/dialect/setup-reader';
+import type { NumberSetting } from '../../../shared/settings';
+import { settings } from '../../../zookeeper/explain/dialect/setup-reader';
 import { numbersFor } from '../../explain/dialect/setup-reader';
 import { isWord } from '../../model/server/four-letter-words';
 import { defaultFeatures, type Feature } from '../../model/state';
@@ -65,8 +66,13 @@ function readFactor(property: Property, findings: Findings): number | undefined 
   return unreadable(property, '', findings);
 }
 
-const limits: Readonly<Record<string, { readonly from: number; readonly to: number }>> = {
-  ...configLimits,
+const { tickTime, initLimit, syncLimit, snapCount, commitLogCount } = settings;
+const limits: Readonly<Record<string, NumberSetting>> = {
+  tickTime,
+  initLimit,
+  syncLimit,
+  snapCount,
+  commitLogCount,
   ...numbersFor(0),
 };
 const largestInt = 2 ** 31 - 1;

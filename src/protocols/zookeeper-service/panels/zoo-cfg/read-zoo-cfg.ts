@@ -1,7 +1,7 @@
 import type { Problem } from '../../../../engine/kernel/read-result';
 import type { Setup } from '../../../../engine/kernel/world';
 import { isRecord } from '../../../shared/fields';
-import { defaults } from '../../../zookeeper/explain/dialect/setup-reader';
+import { settings } from '../../../zookeeper/explain/dialect/setup-reader';
 import { readSetup } from '../../explain/dialect/setup-reader';
 import { writeSetup } from '../../explain/dialect/setup-writer';
 import type { Service } from '../../model/state';
@@ -48,7 +48,7 @@ export function readZooCfg(text: string, base: Setup<Service>): ReadZooCfg {
   if (kind === 'whole' && !properties.some(({ key }) => isKnown(key)))
     return refused([], [{ line: null, id: 'nothing', values: {} }]);
   const hasTick = kind !== 'whole' || 'tickTime' in config;
-  const tickTime = config.tickTime ?? (hasTick ? defaults.tickTime : defaultTickTime);
+  const tickTime = config.tickTime ?? (hasTick ? settings.tickTime.initial : defaultTickTime);
   const read = readSetup(fieldsOf(members, { ...config, tickTime }, base));
   if (!read.ok) return refused(read.problems.slice(0, 1).map((problem) => mistakeOf(problem, properties)));
   const needed = isStandalone(read.value.config) ? ['dataDir'] : ['dataDir', 'initLimit', 'syncLimit'];

@@ -1,4 +1,4 @@
-import { defaults } from '../../../zookeeper/explain/dialect/setup-reader';
+import { settings } from '../../../zookeeper/explain/dialect/setup-reader';
 import { numbersFor } from '../../explain/dialect/setup-reader';
 import { defaultFeatures, type Feature, type ServiceConfig } from '../../model/state';
 import { firstMembers, isStandalone, listOf, portsOf, serverLine } from '../../model/tree/members';
@@ -10,7 +10,7 @@ export function writeZooCfg(config: ServiceConfig): string {
   const usual = numbersFor(config.tickTime);
   const line = (name: string, value: unknown, isUsual = false): string =>
     `${isUsual ? '#' : ''}${keyOf(name)}=${value}`;
-  const number = (name: keyof typeof usual): string => line(name, config[name], config[name] === usual[name].otherwise);
+  const number = (name: keyof typeof usual): string => line(name, config[name], config[name] === usual[name].initial);
   const feature = (name: Feature): string =>
     line(name, wordsOf(name)[features[name] ? 0 : 1], features[name] === defaultFeatures[name]);
   const [own = 1] = voters;
@@ -28,7 +28,7 @@ export function writeZooCfg(config: ServiceConfig): string {
     ],
     (['minSessionTimeout', 'maxSessionTimeout', 'maxClientCnxns'] as const).map(number),
     (['snapCount', 'commitLogCount', 'snapshotSizeFactor'] as const).map((name) =>
-      line(name, config[name], config[name] === defaults[name]),
+      line(name, config[name], config[name] === settings[name].initial),
     ),
     [
       ...(Object.keys(features) as Feature[]).filter((name) => name !== 'readOnlyMode').map(feature),

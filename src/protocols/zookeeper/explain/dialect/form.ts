@@ -1,8 +1,8 @@
 import type { FormField, SetupForm } from '../../../../engine/contract/setup-form';
-import { chanceGroup, choiceField, configGroup, numberField, rulesGroup, startField } from '../../../shared/form';
+import { chanceGroup, configGroup, numberField, rulesGroup, settingFields, startField } from '../../../shared/form';
 import { zookeeper } from '../../model/protocol';
 import { board } from './board';
-import { configLimits, defaults, maxServers } from './setup-reader';
+import { defaults, maxServers, settings } from './setup-reader';
 
 const memberField = (key: 'servers' | 'observers', from: number, initial: number): FormField =>
   numberField(
@@ -11,10 +11,10 @@ const memberField = (key: 'servers' | 'observers', from: number, initial: number
     { from, to: maxServers - 1 + from, initial },
   );
 
-const hinted = (key: string) => ({ label: null, hint: `zookeeper.scenario.form.config.${key}` });
-
-const configNumber = (key: keyof typeof configLimits): FormField =>
-  numberField(['config', key], hinted(key), { ...configLimits[key], initial: defaults[key] });
+export const settingWords = (key: string): Pick<FormField, 'label' | 'hint'> => ({
+  label: null,
+  hint: `zookeeper.scenario.form.config.${key}`,
+});
 
 /** The form in which users set up an ensemble. */
 export const form: SetupForm = {
@@ -28,31 +28,7 @@ export const form: SetupForm = {
     },
     chanceGroup(defaults),
     {
-      ...configGroup([
-        configNumber('tickTime'),
-        configNumber('initLimit'),
-        configNumber('syncLimit'),
-        configNumber('snapCount'),
-        configNumber('commitLogCount'),
-        configNumber('commitLogFloor'),
-        {
-          ...{ kind: 'number', path: ['config', 'snapshotSizeFactor'], ...hinted('snapshotSizeFactor') },
-          ...{ initial: String(defaults.snapshotSizeFactor), limits: { from: -1, to: 1, isWhole: false } },
-        },
-        configNumber('initialCounter'),
-        choiceField(['config', 'syncRule'], hinted('syncRule'), [
-          { word: '3.5', label: null },
-          { word: '3.4', label: null },
-        ]),
-        choiceField(['config', 'variant'], hinted('variant'), [
-          { word: 'zookeeper', label: null },
-          { word: 'paper', label: null },
-        ]),
-        choiceField(['config', 'safeTruncation'], hinted('safeTruncation'), [
-          { word: 'off', label: null },
-          { word: 'on', label: null },
-        ]),
-      ]),
+      ...configGroup(settingFields(settings, settingWords)),
       // Few users need it.
       isFolded: true,
     },

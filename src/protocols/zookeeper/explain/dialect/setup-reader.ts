@@ -1,18 +1,8 @@
 import { duration, type ProcessId, processId } from '../../../../engine/kernel/ids';
 import type { Read } from '../../../../engine/kernel/read-result';
 import type { ProcessSetup, Setup } from '../../../../engine/kernel/world';
-import {
-  anyNumber,
-  checkKeys,
-  elements,
-  type Field,
-  fieldOf,
-  oneOf,
-  readCommon,
-  readSwitch,
-  refuse,
-  wholeNumber,
-} from '../../../shared/fields';
+import { checkKeys, elements, type Field, fieldOf, readCommon, refuse, wholeNumber } from '../../../shared/fields';
+import { choice, fraction, onOff, readSettings, ticks, whole, wholeMs } from '../../../shared/settings';
 import { rules } from '../../model/rules';
 import type { ZooKeeper, ZooKeeperConfig } from '../../model/state';
 import { readDisks } from './disk-reader';
@@ -27,26 +17,21 @@ export const defaults = {
   seed: 1,
   latency: [duration(1000), duration(5000)],
   disk: [duration(2000), duration(6000)],
-  tickTime: 2000,
-  initLimit: 10,
-  syncLimit: 5,
-  snapCount: 100_000,
-  commitLogCount: 500,
-  commitLogFloor: 500,
-  snapshotSizeFactor: 0.33,
-  initialCounter: 0,
 } as const;
 
-/** The limits of the whole-number parameters. */
-export const configLimits = {
-  tickTime: { from: 2, to: 600_000 },
-  initLimit: { from: 1, to: 10_000 },
-  syncLimit: { from: 1, to: 10_000 },
-  snapCount: { from: 2, to: 1_000_000 },
-  commitLogCount: { from: 0, to: 1_000_000 },
-  commitLogFloor: { from: 0, to: 1_000_000 },
-  initialCounter: { from: 0, to: 2 ** 32 - 1 },
-} as const;
+export const settings = {
+  tickTime: wholeMs('interval', { from: 2, to: 600_000, initial: 2000 }),
+  initLimit: ticks({ from: 1, to: 10_000, initial: 10 }),
+  syncLimit: ticks({ from: 1, to: 10_000, initial: 5 }),
+  snapCount: whole({ from: 2, to: 1_000_000, initial: 100_000 }),
+  commitLogCount: whole({ from: 0, to: 1_000_000, initial: 500 }),
+  commitLogFloor: whole({ from: 0, to: 1_000_000, initial: 500 }),
+  snapshotSizeFactor: fraction({ from: -1, to: 1, initial: 0.33 }),
+  initialCounter: whole({ from: 0, to: 2 ** 32 - 1, initial: 0 }),
+  syncRule: choice(['3.5', '3.4']),
+  safeTruncation: onOff(false),
+  variant: choice(['zookeeper', 'paper']),
+};
 
 export const weightLimits = { from: 0, to: 1_000_000 } as const;
 
@@ -123,53 +108,21 @@ export function readServers(field: Field): readonly ProcessId[] {
   return ids;
 }
 
-export const configKeys = [
-  'tickTime',
-  'initLimit',
-  'syncLimit',
-  'snapCount',
-  'commitLogCount',
-  'commitLogFloor',
-  'snapshotSizeFactor',
-  'syncRule',
-  'safeTruncation',
-  'variant',
-  'initialCounter',
-  'groups',
-  'weights',
-];
+const quorumKeys = ['groups', 'weights'];
+export const configKeys = [...Object.keys(settings), ...quorumKeys];
 
 function readConfig(field: Field, { voters, observers }: Members): ZooKeeperConfig {
-  checkKeys(field, configKeys);
-  const number = (key: keyof typeof configLimits): number =>
-    wholeNumber(fieldOf(field, key), { ...configLimits[key], otherwise: defaults[key] });
+  const { variant, ...values } = readSettings(field, settings, quorumKeys);
+  if (variant === 'paper' && observers.length > 0)
+    refuse(fieldOf(field, 'variant'), 'zookeeper.scenario.paperHasNo observers');
   return {
     voters,
     observers,
-    tickTime: number('tickTime'),
-    initLimit: number('initLimit'),
-    syncLimit: number('syncLimit'),
-    snapCount: number('snapCount'),
-    commitLogCount: number('commitLogCount'),
-    commitLogFloor: number('commitLogFloor'),
-    snapshotSizeFactor: anyNumber(fieldOf(field, 'snapshotSizeFactor'), {
-      from: -1,
-      to: 1,
-      otherwise: defaults.snapshotSizeFactor,
-    }),
-    syncRule: oneOf(fieldOf(field, 'syncRule'), ['3.5', '3.4'], '3.5'),
-    safeTruncation: readSwitch(fieldOf(field, 'safeTruncation'), false),
-    ...readVariant(fieldOf(field, 'variant'), observers),
-    initialCounter: number('initialCounter'),
+    ...values,
+    ...(variant === 'paper' && { variant }),
     groups: readGroups(fieldOf(field, 'groups'), voters),
     weights: readWeights(fieldOf(field, 'weights'), voters),
   };
-}
-
-function readVariant(field: Field, observers: readonly ProcessId[]): Pick<ZooKeeperConfig, 'variant'> {
-  if (oneOf(field, ['zookeeper', 'paper'], 'zookeeper') !== 'paper') return {};
-  if (observers.length > 0) refuse(field, 'zookeeper.scenario.paperHasNo observers');
-  return { variant: 'paper' };
 }
 
 /** Reads the groups of voters. Every voter must be in exactly one group (QuorumHierarchical). */

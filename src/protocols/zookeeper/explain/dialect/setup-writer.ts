@@ -1,12 +1,13 @@
 import { slice } from '../../../../engine/kernel/vector';
 import { nameIn, type Setup } from '../../../../engine/kernel/world';
 import { writeRules, writeTiming } from '../../../shared/fields';
+import { writeChangedSettings } from '../../../shared/settings';
 import { entriesOf } from '../../model/data/log-files';
 import type { Transaction } from '../../model/messages';
 import type { Stable, ZooKeeper } from '../../model/state';
 import { counterOf, epochOf, type Zxid } from '../../model/zxid';
 import type { ZxidRange } from './disk-reader';
-import { defaults } from './setup-reader';
+import { settings } from './setup-reader';
 
 type Data = Readonly<Record<string, unknown>>;
 
@@ -33,27 +34,12 @@ const nonEmpty = (key: string, data: Data): Data => (Object.keys(data).length > 
 const countOrIds = (ids: readonly number[], first: number): number | readonly number[] =>
   ids.every((id, i) => id === first + i) ? ids.length : ids;
 
-const plain = [
-  'tickTime',
-  'initLimit',
-  'syncLimit',
-  'snapCount',
-  'commitLogCount',
-  'commitLogFloor',
-  'snapshotSizeFactor',
-  'initialCounter',
-] as const;
-
 function writeConfig(setup: Setup<ZooKeeper>): Data {
   const { config } = setup;
   const nameOf = (id: number): string => nameIn({ setup }, id);
-  const changed = plain.flatMap((key) => (config[key] === defaults[key] ? [] : [[key, config[key]]]));
   const weights = Object.entries(config.weights).map(([id, weight]) => [nameOf(Number(id)), weight]);
   return {
-    ...Object.fromEntries(changed),
-    ...(config.syncRule === '3.5' ? {} : { syncRule: config.syncRule }),
-    ...(config.safeTruncation ? { safeTruncation: 'on' } : {}),
-    ...(config.variant && { variant: config.variant }),
+    ...writeChangedSettings(settings, { ...config, variant: config.variant ?? 'zookeeper' }),
     ...(config.groups === null ? {} : { groups: config.groups.map((group) => group.map(nameOf)) }),
     ...nonEmpty('weights', Object.fromEntries(weights)),
   };

@@ -1,0 +1,138 @@
+import { describe, expect, it } from 'vitest';
+import { loadOffers } from '../../src/app/protocol-parts';
+import { entries } from '../../src/cli/entries';
+import { fieldKey } from '../../src/engine/contract/setup-form';
+import { inline } from '../../src/engine/runs/front-matter-text';
+import { fieldsOf } from '../../src/engine/runs/start/cluster-draft';
+import { answersOf, freshDraft, readSettings, withAnswers } from '../../src/engine/runs/start/draft';
+import { answersFor, readChanged } from '../../src/state/page/compare/second-run';
+import { createPlayer } from '../../src/state/player/create-player';
+import { stillClock } from '../../src/state/player/player-fixture';
+import { sourceOf } from '../../src/state/player/source-fixture';
+
+const offers = await loadOffers({ entries });
+const offerOf = (protocol) => offers.find(({ entry }) => entry.protocol.id === protocol);
+const configIn = (text) => sourceOf('test', `---\nconfig: { ${text} }\n---\n`).parts.fields.config;
+
+/** The `config` as the protocol writes it again, or its problems. */
+function rewritten(protocol, config) {
+  const { dialect } = offerOf(protocol).entry;
+  const read = dialect.readSetup({ config });
+  if (!read.ok) return read.problems.map(({ path, found, expected }) => `${path.join('.')} ${found}: ${expected}`);
+  return dialect.writeSetup(read.value).config;
+}
+
+// Links contain checksums of written setups, so these texts must never change.
+it.each([
+  [
+    'zookeeper',
+    'tickTime: 500, initLimit: 4, syncLimit: 2, snapCount: 9, commitLogCount: 3, commitLogFloor: 0, snapshotSizeFactor: 0.5, initialCounter: 7, syncRule: 3.4, safeTruncation: on, variant: paper, groups: [[S1, S2], [S3, S4, S5]], weights: { S1: 2 }',
+  ],
+  [
+    'zookeeper-service',
+    'tickTime: 500, minSessionTimeout: 4000, maxSessionTimeout: 9000, maxClientCnxns: 2, maxBuffer: 99, checkInterval: 100, superDigest: "a:b", whitelist: [ruok], standaloneEnabled: off, leaderServes: off, skipACL: on',
+  ],
+  [
+    'raft',
+    'heartbeat: 1500us, electionTimeout: 1000ms..2000ms, backOff: hint, batch: 1, preVote: on, checkQuorum: on, reads: lease, catchUp: off, snapshotAfter: 5, sessions: 2',
+  ],
+  ['paxos', 'told: 0, patience: none, main: P2, ahead: on, timeout: 9'],
+  ['multi-paxos', 'heartbeat: 9, patience: 18, prepares: always'],
+  ['fast-paxos', 'fast: 3, recovery: restart, patience: none, timeout: 9'],
+  ['paxos-commit', 'voteTo: all, direct: on, timeout: 9'],
+  [
+    'three-phase-commit',
+    'variant: book, cooperation: on, requestTimeout: 1, voteTimeout: 2, ackTimeout: 3, decisionTimeout: 4, terminationTimeout: 5, recovery: ask, heuristic: commit',
+  ],
+  ['saga', 'stock: 1, balance: 2, price: 3, timeout: 4'],
+])('%s writes its settings in a fixed order and spelling', (protocol, text) => {
+  const reversed = Object.fromEntries(Object.entries(configIn(text)).reverse());
+  expect(inline(rewritten(protocol, reversed))).toBe(`{ ${text} }`);
+});
+
+describe('a time', () => {
+  it.each([
+    ['zookeeper', 'tickTime', '200ms', 200],
+    ['zookeeper', 'tickTime', '0.5 s', 500],
+    ['zookeeper', 'tickTime', '10min', 600_000],
+    ['zookeeper-service', 'maxSessionTimeout', '60min', 3_600_000],
+    ['two-phase-commit', 'voteTimeout', '2s', 2000],
+    ['raft', 'heartbeat', '20', '20ms'],
+    ['raft', 'heartbeat', '1.5', '1500us'],
+    ['raft', 'heartbeat', '20ms..30ms', '20ms'],
+    ['raft', 'electionTimeout', '200..400', '200ms..400ms'],
+    ['raft', 'electionTimeout', '200 .. 400ms', '200ms..400ms'],
+    ['raft', 'electionTimeout', '200ms..1s', '200ms..1000ms'],
+  ])('of %s is read: %s: %s', (protocol, key, value, written) => {
+    expect(rewritten(protocol, { [key]: value })[key]).toBe(written);
+  });
+
+  it.each([
+    ['zookeeper', 'tickTime', '0', 'scenario.numberIn 2..600000'],
+    ['zookeeper', 'tickTime', '11min', 'scenario.millisecondsIn 2..600000'],
+    ['zookeeper', 'tickTime', '2500us', 'scenario.millisecondsIn 2..600000'],
+    ['zookeeper', 'tickTime', '2 秒', 'scenario.millisecondsIn 2..600000'],
+    ['zookeeper', 'syncLimit', '10s', 'scenario.ticksIn 1..10000'],
+    ['raft', 'electionTimeout', '1..2s', 'scenario.range 60s'],
+    ['raft', 'electionTimeout', '60001', 'scenario.range 60s'],
+    ['raft', 'electionTimeout', '50..100', 'raft.scenario.timeout 50'],
+    ['multi-paxos', 'patience', '99ms', 'scenario.millisecondsIn 100..600000'],
+    ['multi-paxos', 'heartbeat', 'soon', 'scenario.numberIn 1..60000'],
+  ])('of %s is refused once: %s: %s', (protocol, key, value, expected) => {
+    expect(rewritten(protocol, { [key]: value })).toEqual([`config.${key} ${value}: ${expected}`]);
+  });
+});
+
+describe('the form', () => {
+  const voting = 'requestTimeout voteTimeout ackTimeout decisionTimeout';
+
+  it.each([
+    ['zookeeper', 'initLimit syncLimit', 'tickTime'],
+    ['zookeeper-service', 'initLimit syncLimit minSessionTimeout maxSessionTimeout', 'tickTime checkInterval'],
+    ['raft', 'electionTimeout', 'heartbeat'],
+    ['paxos', 'timeout', ''],
+    ['multi-paxos', 'patience', 'heartbeat'],
+    ['fast-paxos', 'timeout', ''],
+    ['paxos-commit', 'timeout', ''],
+    ['two-phase-commit', voting, ''],
+    ['three-phase-commit', `${voting} terminationTimeout`, ''],
+    ['saga', 'timeout', ''],
+  ])('of %s has all its timeouts and intervals', (protocol, timeouts, intervals) => {
+    const keys = (role) =>
+      fieldsOf(offerOf(protocol).form).flatMap((field) => (field.role === role ? field.path[1] : []));
+    expect([keys('timeout').join(' '), keys('interval').join(' ')]).toEqual([timeouts, intervals]);
+  });
+
+  it.each(offers.map((offer) => [offer.entry.protocol.id, offer]))(
+    'of %s takes a unit, except for ticks',
+    (_, offer) => {
+      const draft = freshDraft(offer);
+      for (const field of fieldsOf(offer.form).filter(({ kind }) => kind === 'time')) {
+        const ms = (Number.parseInt(field.initial, 10) || 10_000) + 1;
+        const [bare, withUnit] = [`${ms}`, `${ms / 1000}s`].map((text) =>
+          readSettings(withAnswers(draft, { [fieldKey(field)]: text })),
+        );
+        expect(bare.value.config, fieldKey(field)).not.toEqual(draft.setup.config);
+        if (field.unit === 'ticks') expect(withUnit.problems).toMatchObject([{ path: field.path }]);
+        else expect(withUnit).toEqual(bare);
+      }
+    },
+  );
+
+  it('lets empty session timeouts follow the tick', () => {
+    const typed = withAnswers(freshDraft(offerOf('zookeeper-service')), {
+      'config.tickTime': '100',
+      'config.maxSessionTimeout': '9s',
+    });
+    expect(answersOf(typed)['config.minSessionTimeout']).toBe('');
+    expect(typed.setup.config).toMatchObject({ minSessionTimeout: 200, maxSessionTimeout: 9000 });
+    expect(withAnswers(typed, { 'config.maxSessionTimeout': ' ' }).setup.config.maxSessionTimeout).toBe(2000);
+  });
+
+  it('of a comparison does not take the patience of Paxos, a word, for that of Multi-Paxos, a time', () => {
+    const scenarios = [sourceOf('one', '---\nprotocol: paxos\n---\n')];
+    const state = createPlayer({ entries, scenarios }, stillClock()).getState();
+    expect(answersFor(offerOf('multi-paxos'), state)['config.patience']).toBe('150');
+    expect(readChanged(offerOf('multi-paxos'), {}, state).ok).toBe(true);
+  });
+});
