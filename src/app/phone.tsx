@@ -14,7 +14,6 @@ export function phoneOver(page: PageStore): ComponentType<RouteTo<'join'>> {
     void import('./start-round').then(({ startRound }) => startRound(page, practised));
   return ({ room }) => (
     <PractiseContext value={practise}>
-      {' '}
       <CoursePage course={null}>
         <ClassStyles>
           <PhonePage room={room} loadCourse={loadCourse} />
