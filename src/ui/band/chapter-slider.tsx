@@ -1,3 +1,4 @@
+import { interpolateNumber } from 'd3-interpolate';
 import { type CSSProperties, type JSX, useMemo, useRef, useState } from 'react';
 import { useWords } from '../../engine/i18n/use-words';
 import { instant } from '../../engine/kernel/ids';
@@ -46,7 +47,7 @@ export function ChapterSlider({ most }: { readonly most: number }): JSX.Element 
     const [part, box] = [parts[under], boxes[under]];
     if (part === undefined || box === undefined) return;
     const { from, to } = secondsOf(part);
-    const second = from + (to - from) * shareOf(x, box.left, box.right);
+    const second = interpolateNumber(from, to)(shareOf(x, box.left, box.right));
     player.getState().stopAt(instant(Math.round(instantAt(run.reading, second))));
   };
   const drag = useDrag(

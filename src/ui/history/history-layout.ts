@@ -1,3 +1,4 @@
+import { interpolateNumber } from 'd3-interpolate';
 import type { Operation } from '../../engine/histories/operation';
 import { callText } from '../../engine/histories/write-history';
 import { type Lanes, labelWidth, lanesOf, leastGap, type Placed, type Span, type Tick } from './lanes';
@@ -46,9 +47,10 @@ export function historyLayout(operations: readonly Operation[], room: number): H
 function interpolated(points: readonly Tick[], known: keyof Tick, value: number, slope: number): number {
   const wanted = known === 'x' ? 'at' : 'x';
   const [before, after] = [points.findLast((each) => each[known] <= value), points.find((each) => each[known] > value)];
-  const near = before ?? after ?? { at: 0, x: 0 };
-  const rate = before && after ? (after[wanted] - before[wanted]) / (after[known] - before[known]) : slope;
-  return near[wanted] + (value - near[known]) * rate;
+  if (before && after)
+    return interpolateNumber(before[wanted], after[wanted])((value - before[known]) / (after[known] - before[known]));
+  const end = before ?? after ?? { at: 0, x: 0 };
+  return end[wanted] + (value - end[known]) * slope;
 }
 
 /** A place within each bar of a linearization. They rise from one to the next. */

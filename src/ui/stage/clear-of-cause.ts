@@ -1,3 +1,4 @@
+import { interpolateNumber } from 'd3-interpolate';
 import { areaOf, type Flight } from './flights';
 import type { PlacedCause } from './place-cause';
 import { areTouching } from './texts';
@@ -18,8 +19,8 @@ export function clearOfCause(
     const taken = [cause.inSky, ...placed.toSpliced(i, 1).map(area)];
     const [from, to] = flight.course;
     const moved = shifts.flatMap((shift): readonly Flight[] => [
-      { ...flight, course: [from + (to - from) * shift, to] },
-      { ...flight, course: [from, to - (to - from) * shift] },
+      { ...flight, course: [interpolateNumber(from, to)(shift), to] },
+      { ...flight, course: [from, interpolateNumber(to, from)(shift)] },
     ]);
     return placed.with(i, moved.find((each) => !taken.some((other) => areTouching(area(each), other))) ?? flight);
   }, flights);

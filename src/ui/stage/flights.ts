@@ -1,3 +1,4 @@
+import { interpolateNumber } from 'd3-interpolate';
 import type { ProtocolEntry } from '../../engine/contract/entry';
 import type { Token } from '../../engine/contract/story';
 import type { Translate } from '../../engine/i18n/translator';
@@ -65,7 +66,7 @@ type Moving = Pick<Flight, 'progress' | 'at' | 'sunkAt' | 'way' | 'course' | 'st
 
 /** The share of its way that lies behind a message. */
 export function shareOf({ progress, course: [from, to], stopsAt }: Moving, now: number): number {
-  return Math.min(from + (to - from) * within([0, 1], progress(now)), stopsAt);
+  return Math.min(interpolateNumber(from, to)(within([0, 1], progress(now))), stopsAt);
 }
 
 export function placeOf(flight: Moving, now: number): Point {

@@ -1,3 +1,4 @@
+import { interpolateNumber } from 'd3-interpolate';
 import type { Token } from '../../engine/contract/story';
 import type { MessageId } from '../../engine/kernel/ids';
 import { isVote } from '../../engine/story/ballot-text';
@@ -145,7 +146,7 @@ function freePart(
 
 /** The longest part of a flight during which a condition holds. Null if it is too short to read a name. */
 function longestPart({ sentAt, at }: Candidate, holds: (instant: number) => boolean): Interval | null {
-  const instantOf = (sample: number): number => sentAt + ((at - sentAt) * sample) / samples;
+  const instantOf = (sample: number): number => interpolateNumber(sentAt, at)(sample / samples);
   let [from, until, start] = [0, 0, 0];
   for (let i = 0; i <= samples; i++) {
     if (!holds(instantOf(i))) start = i + 1;
@@ -173,7 +174,7 @@ function doMeet(a: Candidate, b: Candidate, areaAt: AreaAt): boolean {
   // Some protocols send a broadcast one message after the other.
   const isLenient = Math.abs(a.sentAt - b.sentAt) < (to - from) / 8 && areAlike(a, b);
   for (let i = 0; i <= samples; i++) {
-    const instant = from + ((to - from) * i) / samples;
+    const instant = interpolateNumber(from, to)(i / samples);
     if (areTouching(areaAt(a, instant, false), areaAt(b, instant, false), isLenient)) return true;
   }
   return false;

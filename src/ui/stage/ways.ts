@@ -1,3 +1,4 @@
+import { interpolateNumber, piecewise } from 'd3-interpolate';
 import type { Measures } from '../layout/measures';
 import type { Box, Row } from './row';
 import { sizes } from './sizes';
@@ -42,7 +43,7 @@ function wayBetween(from: number, to: number, { boxes, top, cuts }: Row, { sky, 
   // In a long row most ways are short, so those get more of the sky.
   const share = (Math.max(Math.abs(b.place - a.place) - 1, 0) / Math.max(others - 1, 1)) ** (others > 4 ? 0.75 : 1);
   // Even in a low sky, a message passes above the cards.
-  const height = Math.max(lowest + share * (highest - lowest), sky.turn);
+  const height = Math.max(interpolateNumber(lowest, highest)(share), sky.turn);
   return halfEllipse({ start, end, foot: top, height });
 }
 
@@ -66,8 +67,11 @@ function halfEllipse({ start, end, foot, height }: Readonly<Record<'start' | 'en
     return length;
   });
   // Equal angles are not equal distances, but a message must move evenly.
-  const angleAt = piecewise(distances.map((_, i) => Math.PI * placeAmong(distances, (length * i) / pieces)));
-  const distanceAt = piecewise(distances);
+  const angleAt = piecewise(
+    interpolateNumber,
+    distances.map((_, i) => Math.PI * placeAmong(distances, (length * i) / pieces)),
+  );
+  const distanceAt = piecewise(interpolateNumber, distances);
   const at = (share: number): Point => pointAt(angleAt(Math.min(Math.max(share, 0), 1)));
   const pair = ({ x, y }: Point): string => `${x.toFixed(2)} ${y.toFixed(2)}`;
   const arcTo = (share: number): string =>
@@ -89,13 +93,3 @@ function placeAmong(rising: readonly number[], value: number): number {
 }
 
 export const translateTo = ({ x, y }: Point): string => `translate(${x.toFixed(1)} ${y.toFixed(1)})`;
-
-/** Interpolates between evenly spaced values. `d3-interpolate` would add all of `d3-color` to the first download. */
-function piecewise(values: readonly number[]): (share: number) => number {
-  const count = values.length - 1;
-  return (share) => {
-    const i = Math.max(0, Math.min(count - 1, Math.floor(share * count)));
-    const part = share * count - i;
-    return (values[i] ?? 0) * (1 - part) + (values[i + 1] ?? 0) * part;
-  };
-}

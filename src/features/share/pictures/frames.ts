@@ -1,3 +1,4 @@
+import { interpolateNumber } from 'd3-interpolate';
 import { type Instant, instant, stepIndex } from '../../../engine/kernel/ids';
 import type { AnyTrace } from '../../../engine/runs/any-trace';
 import { instantOf, stepAt } from '../../../engine/runs/timeline';
@@ -26,7 +27,7 @@ export function planFrames(run: ToldRun, trace: AnyTrace, { from, to }: StepRang
   const wanted = Math.max(2, Math.ceil(((end - begin) * 1000) / speed / frameMs) + 1);
   const count = Math.min(mostFrames, wanted);
   const inner = Array.from({ length: count - 2 }, (_, i) => {
-    const now = instantAt(reading, begin + ((end - begin) * (i + 1)) / (count - 1));
+    const now = instantAt(reading, interpolateNumber(begin, end)((i + 1) / (count - 1)));
     return instant(Math.round(Math.min(ends[1], Math.max(ends[0], now))));
   });
   // Rounding must not leave out the last step.

@@ -1,4 +1,6 @@
 // The page imports this file, and only the worker imports the encoder. So the page does not load it twice.
+import { interpolateRound } from 'd3-interpolate';
+
 export type Colour = readonly [red: number, green: number, blue: number];
 
 /** The last palette entry means that a pixel did not change. */
@@ -21,9 +23,9 @@ const colourOf = (hex: string): Colour => {
 };
 
 const mixed = (a: Colour, b: Colour, share: number): Colour => [
-  Math.round(a[0] + (b[0] - a[0]) * share),
-  Math.round(a[1] + (b[1] - a[1]) * share),
-  Math.round(a[2] + (b[2] - a[2]) * share),
+  interpolateRound(a[0], b[0])(share),
+  interpolateRound(a[1], b[1])(share),
+  interpolateRound(a[2], b[2])(share),
 ];
 
 const distinct = (colours: readonly Colour[]): readonly Colour[] => [

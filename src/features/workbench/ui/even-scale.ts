@@ -31,13 +31,3 @@ export function spanAround(now: number, length: number, before: Span): Span {
   const start = Math.max(0, now - entry * length);
   return [start, start + length];
 }
-
-/** Round distances between the lines of the axis. */
-export function ticksIn([from, to]: Span, most: number): { readonly every: number; readonly ticks: readonly number[] } {
-  const least = (to - from) / most;
-  const power = 10 ** Math.floor(Math.log10(least));
-  const every = [1, 2, 5, 10].map((factor) => factor * power).find((distance) => distance >= least) ?? least;
-  const first = Math.ceil(from / every);
-  const count = Math.floor(to / every) - first + 1;
-  return { every, ticks: Array.from({ length: count }, (_, i) => (first + i) * every) };
-}

@@ -1,3 +1,5 @@
+import { tickStep, ticks } from 'd3-array';
+import { interpolateNumber } from 'd3-interpolate';
 import { type JSX, memo, useMemo, useRef, useState } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import { duration } from '../../../engine/kernel/ids';
@@ -12,7 +14,7 @@ import { HatchPatterns, LaneNames, Lanes, type LanesProps } from '../../../ui/vi
 import { PresentTime, Within } from '../../../ui/views/time/present-time';
 import { lanesIn, type TimeLayout, zoomFor } from '../../../ui/views/time/time-layout';
 import { useLanes, useTimeLayout } from '../../../ui/views/time/use-lanes';
-import { evenScale, type Span, spanAround, ticksIn } from './even-scale';
+import { evenScale, type Span, spanAround } from './even-scale';
 
 /** At first, a message crosses about a tenth of the picture. */
 const latenciesShown = 10;
@@ -103,16 +105,17 @@ const NearPast = memo(function NearPast({ span, ...lanes }: LanesProps & { reado
 /** The words on the lanes need the room of the texts about slow disks. */
 const always = duration(Number.POSITIVE_INFINITY);
 
-const mostTicks = 10;
+/** D3 rounds the distance between ticks, so the axis has up to ten. */
+const tickCount = 6;
 
 function Axis({ span, layout }: { readonly span: Span; readonly layout: TimeLayout }): JSX.Element {
-  const { every, ticks } = ticksIn(span, mostTicks);
+  const [from, to] = span;
   const { left, right, firstLane, bottom, type } = layout;
-  const digits = Math.max(0, Math.ceil(-Math.log10(every / 1000)));
-  const xOf = (when: number): number => left + ((right - left) * (when - span[0])) / (span[1] - span[0]);
+  const digits = Math.max(0, Math.ceil(-Math.log10(tickStep(from, to, tickCount) / 1000)));
+  const xOf = (when: number): number => interpolateNumber(left, right)((when - from) / (to - from));
   return (
     <>
-      {ticks.map((when) => (
+      {ticks(from, to, tickCount).map((when) => (
         <g key={when} transform={`translate(${xOf(when).toFixed(1)} 0)`}>
           <path className="near-tick" d={`M0 ${firstLane - 18}V${bottom}`} />
           {xOf(when) + 4 * type.duration < right && (

@@ -1,3 +1,5 @@
+import { interpolateNumber } from 'd3-interpolate';
+
 export type Point = readonly [x: number, y: number];
 
 export interface Size {
@@ -39,7 +41,7 @@ export function pointAlong(points: readonly Point[], length: number): Point {
   let left = length;
   for (const [from, to] of legsOf(points)) {
     const share = left / distance([from, to]);
-    if (share < 1) return [from[0] + share * (to[0] - from[0]), from[1] + share * (to[1] - from[1])];
+    if (share < 1) return [interpolateNumber(from[0], to[0])(share), interpolateNumber(from[1], to[1])(share)];
     left -= distance([from, to]);
   }
   return points.at(-1) ?? [0, 0];

@@ -1,3 +1,4 @@
+import { easeSinInOut } from 'd3-ease';
 import type { FigureNow, SeatedToken } from './figure-now';
 import { lengthOf, type Point, pointAlong } from './geometry';
 
@@ -36,7 +37,7 @@ function newHops({ hops: old, shownIn }: SeatedToken, { hops }: SeatedToken): Se
 }
 
 /** The distance that the token has covered. It starts and ends slowly. */
-const covered = ({ points, progress }: Journey): number => progress * progress * (3 - 2 * progress) * lengthOf(points);
+const covered = ({ points, progress }: Journey): number => easeSinInOut(progress) * lengthOf(points);
 
 function restOf(journey: Journey): readonly Point[] {
   const { points, token } = journey;

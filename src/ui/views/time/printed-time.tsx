@@ -1,3 +1,4 @@
+import { interpolateNumber } from 'd3-interpolate';
 import { type JSX, useMemo } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import { type Instant, instant, stepIndex } from '../../../engine/kernel/ids';
@@ -44,7 +45,7 @@ export function PrintedTime(part: PrintedTimeProps): JSX.Element {
   const { run, trace, from, to } = part;
   const [first, last] = [secondAt(run.reading, from), secondAt(run.reading, to)];
   const count = Math.min(mostRows, Math.max(1, Math.ceil((last - first) / secondsInRow)));
-  const secondOf = (row: number): number => first + ((last - first) * row) / count;
+  const secondOf = (row: number): number => interpolateNumber(first, last)(row / count);
   const names = trace.setup.processes.map(({ name }) => name);
   const layoutAt = (top: number) => timeLayout({ ...measures, time: { ...time, top } }, names);
   const { pitch } = layoutAt(0);
@@ -68,7 +69,7 @@ export function PrintedPast({ run, trace, now, width, height }: PrintedViewProps
   const names = trace.setup.processes.map(({ name }) => name);
   const layout = timeLayout({ ...measures, width, height, margin: 4, time: lanesIn(height, time.head) }, names);
   const clear = useMemo(() => clearOf(run.telling, endOf(trace)), [run, trace]);
-  const right = layout.left + ((layout.right - layout.left) * (present - first)) / span;
+  const right = interpolateNumber(layout.left, layout.right)((present - first) / span);
   return (
     <svg className="story-time" role="presentation" viewBox={`0 0 ${width} ${height}`}>
       <HatchPatterns />

@@ -1,3 +1,4 @@
+import { interpolateNumber } from 'd3-interpolate';
 import { type JSX, useMemo } from 'react';
 import { isToken, type Place } from '../../../../engine/contract/story';
 import { useWords } from '../../../../engine/i18n/use-words';
@@ -55,7 +56,7 @@ function teeth(countdowns: readonly Countdown[], lane: number, { scale, layout }
       if (right <= left) return '';
       const count = Math.ceil((right - left) / stride);
       const slope = Array.from({ length: count + 1 }, (_, i) => {
-        const x = left + ((right - left) * i) / count;
+        const x = interpolateNumber(left, right)(i / count);
         const now = Math.min(to, Math.max(from, instantUnder(scale, x)));
         return `L${short(x)} ${short(foot - (height * (end - now)) / longest)}`;
       });
