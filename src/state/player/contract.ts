@@ -35,6 +35,8 @@ export interface PlayerState extends MadeRun, View, Manner {
   /** The selection whose verbs have made room for an offer to undo. Another click brings them back. */
   readonly actedOn: Selection | null;
   readonly isPlaying: boolean;
+  /** How often the playhead was put somewhere, also by a step back. When this changes, the stage skips its animations. */
+  readonly seeks: number;
   /** Whether Play shows this run. There it has no end: the cluster goes on after its story, and playing never rewinds. */
   readonly isLive: boolean;
   readonly isTalk: boolean;

@@ -43,6 +43,7 @@ const dated = (changes: Partial<PlayerState>, present: StepIndex): Partial<Playe
 export const resting = {
   actedOn: null,
   isPlaying: false,
+  seeks: 0,
   isLive: false,
   isTalk: false,
   explainsEveryStep: false,

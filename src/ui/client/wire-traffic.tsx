@@ -5,6 +5,7 @@ import { useWords } from '../../engine/i18n/use-words';
 import { currentTrace } from '../../engine/runs/selectors';
 import { cutTo, textWidth } from '../../engine/text/text-width';
 import { isMoving } from '../../state/player/playback/is-moving';
+import type { Motion } from '../../state/player/playback/playback';
 import { usePlayer } from '../../state/player/use-player';
 import { translateTo } from '../stage/ways';
 import { Label } from './receipt-marks';
@@ -21,27 +22,30 @@ interface WireTrafficProps {
   readonly font: number;
 }
 
-/** Requests and answers on the wire of its `<svg>`, one after the other. It asks for frames only while one is on its way. */
+/** Requests and answers on the wire of its `<svg>`, one after the other. */
 export function WireTraffic({ receipts, font }: WireTrafficProps): JSX.Element | null {
   const t = useWords();
   const step = usePlayer((state) => state.step);
   const setup = usePlayer((state) => currentTrace(state).setup);
   const isRunning = usePlayer(isMoving);
-  const seen = useRef({ step, setup });
+  const seeks = usePlayer((state) => state.seeks);
+  const animate = usePlayer((state) => state.animate);
+  const seen = useRef({ step, setup, seeks });
   const [[trip], setTrips] = useState(none);
   useEffect(() => {
     const before = seen.current;
-    seen.current = { step, setup };
-    if (setup !== before.setup || step < before.step) return setTrips(none);
+    seen.current = { step, setup, seeks };
+    if (setup !== before.setup || seeks !== before.seeks || step < before.step) return setTrips(none);
     // A jump skips the trips.
     const fresh = isRunning || step === before.step + 1 ? tripsSince(before.step, receipts) : none;
     if (fresh.length > 0) setTrips((trips) => [...trips, ...fresh].slice(-mostTrips));
-  }, [step, setup, isRunning, receipts]);
+  }, [step, setup, seeks, isRunning, receipts]);
   const pill = useRef<SVGGElement>(null);
   useLayoutEffect(() => {
-    if (trip && pill.current) return fly(pill.current, trip, () => setTrips((trips) => trips.slice(1)));
-    return undefined;
-  }, [trip]);
+    if (trip === undefined || pill.current === null) return undefined;
+    const move = motionOf(pill.current, trip, () => setTrips((trips) => trips.slice(1)));
+    return move(0) ? animate(move) : undefined;
+  }, [trip, animate]);
   if (trip === undefined) return null;
   const text = cutTo(t(trip.label), 9 * font, font, true);
   const [width, height] = [textWidth(text, font, true) + 1.4 * font, 1.4 * font];
@@ -53,19 +57,22 @@ export function WireTraffic({ receipts, font }: WireTrafficProps): JSX.Element |
   );
 }
 
-/** Returns a function that stops it. */
-function fly(pill: SVGGElement, { isAnswer }: Trip, arrive: () => void): () => void {
+/** The pill fades in and out during this share of its trip. */
+const fadingShare = 0.1;
+
+/** Moves the pill along the wire, and calls `arrive` at its end. */
+function motionOf(pill: SVGGElement, { isAnswer }: Trip, arrive: () => void): Motion {
   const wire = select(pill.ownerSVGElement).select<SVGPathElement>('.client-wire').node();
-  const start = performance.now();
-  let frame = 0;
-  const move = (): void => {
-    const share = (performance.now() - start) / tripMs;
-    if (share >= 1 || !wire?.isConnected) return arrive();
+  let share = 0;
+  return (elapsedMs) => {
+    share += elapsedMs / tripMs;
+    if (share >= 1 || !wire?.isConnected) {
+      arrive();
+      return false;
+    }
     select(pill)
       .attr('transform', translateTo(wire.getPointAtLength((isAnswer ? 1 - share : share) * wire.getTotalLength())))
-      .attr('opacity', Math.min(1, 10 * share, 10 * (1 - share)));
-    frame = requestAnimationFrame(move);
+      .attr('opacity', Math.min(1, share / fadingShare, (1 - share) / fadingShare));
+    return true;
   };
-  move();
-  return () => cancelAnimationFrame(frame);
 }

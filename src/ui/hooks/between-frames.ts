@@ -1,3 +1,5 @@
+import { frameLoopOf } from './frame-loop';
+
 /** About a fifth of a frame. */
 const partMs = 3;
 
@@ -5,7 +7,7 @@ const partMs = 3;
 export function betweenFrames(work: Iterator<void>): () => void {
   let isStopped = false;
   // A timer that a frame starts fires after that frame is painted.
-  const wait = (): void => void requestAnimationFrame(() => setTimeout(doPart));
+  const wait = (): void => void frameLoopOf(globalThis).request(() => setTimeout(doPart));
   function doPart(): void {
     const end = performance.now() + partMs;
     do {

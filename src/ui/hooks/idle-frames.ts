@@ -1,4 +1,5 @@
 import type { Clock } from '../../state/player/playback/playback';
+import { frameLoopOf } from './frame-loop';
 
 const idleAfterMs = 60_000;
 /** It must stay below the longest frame of the playback, or the run slows down. */
@@ -22,7 +23,7 @@ export function idleFrames(window: Window): Pick<Clock, 'requestFrame' | 'cancel
     requestFrame: (callback, canWait) =>
       canWait && performance.now() - lastInputMs > idleAfterMs
         ? -window.setTimeout(() => callback(performance.now()), idleFrameMs)
-        : window.requestAnimationFrame(callback),
-    cancelFrame: (id) => (id < 0 ? window.clearTimeout(-id) : window.cancelAnimationFrame(id)),
+        : frameLoopOf(window).request(callback),
+    cancelFrame: (id) => (id < 0 ? window.clearTimeout(-id) : frameLoopOf(window).cancel(id)),
   };
 }

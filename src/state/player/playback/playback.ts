@@ -23,7 +23,7 @@ export type Motion = (elapsedMs: number) => boolean;
 /** Limits the first frame after a pause, so that the run does not jump. */
 const longestFrameMs = 100;
 
-/** The only clock of the page. It requests frames while `tick` or a motion returns true and the page is visible. */
+/** The only clock of a player. It requests frames while `tick` or a motion returns true and the page is visible. */
 export function createPlayback(
   clock: Clock,
   tick: (elapsedMs: number) => boolean,

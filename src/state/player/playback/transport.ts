@@ -136,6 +136,7 @@ export function createTransports(
   };
   const seek = (when: Instant): void => {
     keepCopy();
+    for (const { get, set } of stores) set({ seeks: get().seeks + 1 });
     moveTo(placesAt(states(), instant(Math.max(0, Math.round(when)))));
   };
   /** Pauses and moves to an instant. Null is the beginning. Play shows nothing earlier than a prepared start. */
