@@ -62,7 +62,7 @@ export function lifeless(markup) {
 }
 /** A picture can contain another one, such as the part of the time line that scrolls. */
 const changing =
-  /<svg class="story-(?:time|stage"[^>]* aria-hidden)(?:(?!<\/?svg).|<svg(?:(?!<\/?svg).)*<\/svg>)*<\/svg>|<canvas.*?<\/canvas>/g;
+  /<svg class="story-(?:time|stage"[^>]* aria-hidden)(?:(?!<\/?svg).|<svg(?:(?!<\/?svg).)*<\/svg>)*<\/svg>/g;
 const living =
   / (?:data-(?!is-|status|folded|kind|label|shape|client)[a-z-]+|id|style|role|type|tabindex|title|aria-(?!hidden|disabled|pressed|selected|current)[a-z]+)="[^"]*"/g;
 

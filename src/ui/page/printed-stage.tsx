@@ -1,4 +1,4 @@
-import { type JSX, useMemo } from 'react';
+import type { JSX } from 'react';
 import type { ProtocolEntry } from '../../engine/contract/entry';
 import type { Tally } from '../../engine/contract/story';
 import { useWords } from '../../engine/i18n/use-words';
@@ -21,12 +21,10 @@ import type { Measures } from '../layout/measures';
 import { stageParts } from '../layout/parts';
 import { CausePointer } from '../stage/cause-box';
 import { clearOfCause } from '../stage/clear-of-cause';
-import { type CrowdLook, crowdMark } from '../stage/crowd';
 import { Cuts } from '../stage/cuts';
-import { type Flight, flightsIn, hasName, isSwarm, placeOf, textsOf } from '../stage/flights';
+import { flightsIn } from '../stage/flights';
 import { heldIn } from '../stage/held';
-import { Mark, markWidth } from '../stage/mark';
-import { LabelledWays, Messages, Tails } from '../stage/messages';
+import { LabelledWays, Messages, SmallMessages, Tails } from '../stage/messages';
 import { usePlacedCause } from '../stage/place-cause';
 import { placesIn } from '../stage/places-in';
 import { shownTally } from '../stage/places-of';
@@ -34,9 +32,8 @@ import { RulesOffBanner, useBannerInSky } from '../stage/rules-off';
 import { sizes as allSizes } from '../stage/sizes';
 import { StillCards } from '../stage/still-cards';
 import { useRow } from '../stage/use-row';
-import { translateTo, waysOver } from '../stage/ways';
+import { crowdLookOf, useSky } from '../stage/use-sky';
 import { Wires } from '../stage/wires';
-import { wiresIn } from '../stage/wires-in';
 
 export interface PrintedStageProps {
   readonly run: ToldRun;
@@ -81,30 +78,14 @@ export function PrintedStage({
   measures = projector,
   markedDisk,
 }: PrintedStageProps): JSX.Element {
-  const words = useWords();
   const { story, portrait } = entry;
   const sizes = allSizes[measures.kind];
   const step = stepAt(trace, now);
   const world = worldOf(trace, step);
   const places = placesIn(world, story, measures);
   const { row, seats } = useRow(world, places, run.telling.lanes, measures);
-  const textOf = useMemo(() => textsOf(run, seats, measures, words), [run, seats, measures, words]);
   const { banner, top: skyTop, below } = useBannerInSky({ portrait, setup: trace.setup }, measures, row.top);
-  const wayOf = waysOver(row, below);
-  const cluster = { world, chosen: -1 };
-  const wires = wiresIn(cluster, story, places);
-  const sky = {
-    ...cluster,
-    run,
-    row,
-    entry,
-    wires,
-    wayOf,
-    textOf,
-    words,
-    measures: below,
-    size: sizes.message,
-  };
+  const sky = useSky({ world, run, row, seats, places, entry, chosen: -1, measures: below, size: sizes.message });
   const { large: all, crowd, heartbeats, losses } = flightsIn(sky, now);
   const scene = headline ?? at(run.telling.scenes, sceneAt(run, step));
   const cause = usePlacedCause(scene?.claim.cause, { world, row, places, sizes, story, trace, measures: below });
@@ -118,7 +99,7 @@ export function PrintedStage({
   const isLow =
     measures === projector &&
     cause === null &&
-    [wires, large, crowd, heartbeats, slots].flat().length === 0 &&
+    [sky.wires, large, crowd, heartbeats, slots].flat().length === 0 &&
     !hasCutLink(world);
   const top = isLow ? row.top - 2 * sizes.pad - banner.height : skyTop - 6;
   const bottom = row.bottom + (hasClient ? printedClientSize.height : hasClaim ? foot : border);
@@ -159,7 +140,7 @@ export function PrintedStage({
       <CausePointer cause={cause} />
       <LabelledWays crowd={crowd} />
       <Tails large={large} crowd={crowd} heartbeats={heartbeats} now={now} />
-      <Crowd flights={crowd} now={now} {...(row.form === 'column' || isSwarm(crowd) ? sizes.shape : sizes.faint)} />
+      <SmallMessages flights={crowd} look={crowdLookOf(crowd, row, sizes)} now={now} isStill />
       <Messages large={large} heartbeats={heartbeats} now={now} isStill size={sizes.message} />
       <Queues slots={slots} />
       <Cuts {...{ held, losses, sky }} />
@@ -247,39 +228,3 @@ function Claimed({ scene, height }: ClaimedProps): JSX.Element {
     </>
   );
 }
-
-interface CrowdProps extends CrowdLook {
-  readonly flights: readonly Flight[];
-  readonly now: Instant;
-}
-
-/** The messages that the page paints on a canvas. No tail may shine through the label of a vote. */
-const Crowd = ({ flights, now, ...look }: CrowdProps): JSX.Element => (
-  <g className="sky-crowd">
-    {flights
-      .toSorted((a, b) => Number(hasName(a, now)) - Number(hasName(b, now)))
-      .map((flight) =>
-        flight.tokens.slice(0, 1).map((token) => {
-          const { opacity, ...mark } = crowdMark(token, look, hasName(flight, now));
-          const [width, height] = [markWidth(mark, mark.height), mark.height];
-          return (
-            <g key={flight.id} transform={translateTo(placeOf(flight, now))}>
-              {token.detail && mark.label !== '' && (
-                <rect
-                  className="stage-ground"
-                  x={-width / 2}
-                  y={-height / 2}
-                  width={width}
-                  height={height}
-                  rx={height / 2}
-                />
-              )}
-              <g opacity={opacity}>
-                <Mark {...mark} />
-              </g>
-            </g>
-          );
-        }),
-      )}
-  </g>
-);

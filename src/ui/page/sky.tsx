@@ -1,6 +1,5 @@
-import { type JSX, useMemo, useRef } from 'react';
+import { type JSX, useRef } from 'react';
 import type { Place } from '../../engine/contract/story';
-import { useWords } from '../../engine/i18n/use-words';
 import { isByHand } from '../../engine/kernel/by-hand';
 import type { AnyWorld } from '../../engine/runs/any-trace';
 import type { Flight } from '../../engine/story/telling';
@@ -10,18 +9,20 @@ import { SkyHand } from '../actions/menu/sky-hand';
 import { useReducedMotion } from '../hooks/reduced-motion';
 import { late } from '../late/late';
 import type { Measures } from '../layout/measures';
+import { attachFlights } from '../stage/attach-flights';
 import { CausePointer } from '../stage/cause-box';
 import { clearOfCause } from '../stage/clear-of-cause';
-import { flightsIn, isSwarm, textsOf } from '../stage/flights';
-import { LabelledWays, Messages, Tails } from '../stage/messages';
+import { isLargeCluster, isPainted } from '../stage/crowd';
+import { CrowdCanvas } from '../stage/crowd-canvas';
+import { flightsIn } from '../stage/flights';
+import { LabelledWays, Messages, SmallMessages, Tails } from '../stage/messages';
 import type { PlacedCause } from '../stage/place-cause';
 import type { Row, Seat } from '../stage/row';
 import type { Sizes } from '../stage/sizes';
 import { shownInstant, useFlight } from '../stage/use-flight';
 import { useFlightClock } from '../stage/use-flight-clock';
-import { waysOver } from '../stage/ways';
+import { crowdLookOf, useSky } from '../stage/use-sky';
 import { Wires } from '../stage/wires';
-import { wiresIn } from '../stage/wires-in';
 
 const LiveQueues = late(async () => (await import('../actions/by-hand/live-queues')).LiveQueues);
 
@@ -52,18 +53,11 @@ export function Sky({
   inFlight,
   cause,
 }: SkyProps): JSX.Element {
-  const words = useWords();
   const entry = usePlayer((state) => state.entry);
   const state = usePlayerStore().getState();
   const now = shownInstant(state, useReducedMotion() && state.isPlaying);
-  const wayOf = useMemo(() => waysOver(row, measures), [row, measures]);
   const clock = useFlightClock();
-  const textOf = useMemo(
-    () => textsOf(run, seats, measures, words, inFlight, clock),
-    [run, seats, measures, words, inFlight, clock],
-  );
-  const wires = wiresIn({ world, chosen }, entry.story, places);
-  const sky = { world, run, clock, row, entry, wires, chosen, wayOf, textOf, measures, words, size: sizes.message };
+  const sky = useSky({ world, run, clock, row, seats, places, entry, chosen, measures, inFlight, size: sizes.message });
   const { large: flying, crowd: faint, heartbeats, losses } = flightsIn(sky, now);
   const isStill = usePlayer(({ isPlaying }) => !isPlaying && cause !== null);
   const large = isStill ? clearOfCause(flying, cause, now, sizes.message) : flying;
@@ -72,9 +66,10 @@ export function Sky({
   const crowd = isExplained && row.form !== 'column' && faint.length > 6 ? [] : faint;
   const group = useRef<SVGGElement>(null);
   const tails = useRef<SVGGElement>(null);
-  const canvas = useRef<HTMLCanvasElement>(null);
-  const look = row.form === 'column' || isSwarm(crowd) ? sizes.shape : sizes.faint;
-  useFlight({ world, group, tails, crowd, canvas, look, measures });
+  useFlight(world, () => group.current && tails.current && attachFlights(group.current, tails.current));
+  const flights = [...large, ...crowd, ...heartbeats];
+  const look = crowdLookOf(crowd, row, sizes);
+  const [drawn, painted] = isPainted(places, flights.length) ? [[], crowd] : [crowd, []];
   return (
     <>
       <svg className="story-stage" viewBox={`0 0 ${measures.width} ${measures.height}`} aria-hidden="true">
@@ -85,13 +80,14 @@ export function Sky({
           <Tails large={large} crowd={crowd} heartbeats={heartbeats} now={now} />
         </g>
       </svg>
-      <canvas ref={canvas} className="story-stage" />
+      {isLargeCluster(places) && <CrowdCanvas world={world} flights={painted} look={look} measures={measures} />}
       <svg className="story-stage" viewBox={`0 0 ${measures.width} ${measures.height}`} aria-hidden="true">
         <g ref={group}>
+          <SmallMessages flights={drawn} look={look} now={now} />
           <Messages large={large} heartbeats={heartbeats} now={now} size={sizes.message} />
         </g>
       </svg>
-      <SkyHand flights={[...large, ...crowd, ...heartbeats]} {...{ sky, losses }} />
+      <SkyHand flights={flights} {...{ sky, losses }} />
       {isByHand(world) && <LiveQueues scene={sky} />}
     </>
   );

@@ -106,7 +106,7 @@ it('an open write keeps its name while nobody counts for it', () => {
 
 it('draws the tails below the small votes, which would otherwise look struck out', () => {
   const markup = stageOf('---\nservers: 3\n---\nrun until S2 sends NOTIFICATION', phone);
-  expect(markup.match(/sky-ways|<canvas|sky-messages/g)).toEqual(['sky-ways', '<canvas', 'sky-messages']);
+  expect(markup.match(/sky-ways|sky-crowd|sky-messages/g)).toEqual(['sky-ways', 'sky-crowd', 'sky-messages']);
 });
 
 it('draws the pointer of a callout behind the messages, and the callout before them', () => {

@@ -40,6 +40,7 @@ import { isDrawn, type Wire } from './wires-in';
 export interface Flight extends Text {
   readonly id: MessageId;
   readonly type: string;
+  readonly to: ProcessId;
   readonly sentAt: number;
   readonly at: number;
   readonly progress: Progress;
@@ -159,6 +160,7 @@ function flightOf(item: InFlight<ProtocolTypes>, sky: Sky): Flight | null {
     ...text,
     id,
     type: parcel.message.type,
+    to: item.to,
     sentAt,
     at: end,
     progress: clock(item),
@@ -259,6 +261,7 @@ function sinkingIn(sky: Sky, now: number): readonly Flight[] {
         ...text,
         id,
         type: '',
+        to: receiver,
         sentAt,
         at: end,
         progress: clock({ id, sentAt, at: end }),

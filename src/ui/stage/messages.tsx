@@ -1,9 +1,12 @@
-import { select } from 'd3-selection';
 import { type JSX, memo } from 'react';
+import { displayIf } from './attach-flights';
+import { boundTo } from './bound-to';
+import { type CrowdLook, crowdMark } from './crowd';
 import { paintOf } from './era-colour';
-import { beatRadius, type Flight, type Flights, hasName, moveLessThan, placeOf, shareOf, withTails } from './flights';
-import { eraClass } from './mark';
+import { beatRadius, type Flight, type Flights, hasName, placeOf, withTails } from './flights';
+import { eraClass, Mark } from './mark';
 import { Marks, Pill } from './pill';
+import { laidOf, tipOf } from './tail-path';
 import { translateTo, type Way } from './ways';
 
 interface MessagesProps extends Pick<Flights, 'large' | 'heartbeats'> {
@@ -46,12 +49,12 @@ export const Messages = ({ large, heartbeats, size, now, isStill = false }: Mess
       {large.map((flight) => (
         <g key={flight.id} ref={boundTo(flight)} transform={translateTo(placeOf(flight, now))} data-type={flight.type}>
           {!(isStill && hasName(flight, now)) && (
-            <g className="sky-marks" display={displayIf(!hasName(flight, now))}>
+            <g ref={boundTo(flight)} className="sky-marks" display={displayIf(!hasName(flight, now))}>
               <Marks tokens={flight.tokens} height={size} />
             </g>
           )}
           {(isStill ? hasName(flight, now) : flight.named !== null) && (
-            <g className="sky-pill" display={displayIf(hasName(flight, now))}>
+            <g ref={boundTo(flight)} className="sky-pill" display={displayIf(hasName(flight, now))}>
               <Pill tokens={flight.tokens} height={size} />
             </g>
           )}
@@ -59,6 +62,36 @@ export const Messages = ({ large, heartbeats, size, now, isStill = false }: Mess
       ))}
     </g>
   </>
+);
+
+interface SmallMessagesProps extends Pick<MessagesProps, 'now' | 'isStill'> {
+  readonly flights: readonly Flight[];
+  readonly look: CrowdLook;
+}
+
+/** Small messages, such as the votes that change nothing. Their labels come last, so that no other message covers them. */
+export const SmallMessages = ({ flights, look, now, isStill = false }: SmallMessagesProps): JSX.Element => (
+  <g className="sky-crowd">
+    {[false, true].map((isLabel) =>
+      flights.map((flight) => {
+        const [token] = flight.tokens;
+        const isShown = hasName(flight, now) === isLabel;
+        const canChange = !isStill && flight.named !== null;
+        if (token === undefined || !(isShown || canChange)) return null;
+        return (
+          <g
+            key={flight.id}
+            ref={boundTo(flight)}
+            className={isLabel ? 'sky-pill' : 'sky-marks'}
+            transform={translateTo(placeOf(flight, now))}
+            display={displayIf(isShown)}
+          >
+            <Mark {...crowdMark(token, look, isLabel)} />
+          </g>
+        );
+      }),
+    )}
+  </g>
 );
 
 /** The ways of the votes that have a label but no tail. They never move, and lie below the labels. */
@@ -75,52 +108,3 @@ export const LabelledWays = ({ crowd }: Pick<Flights, 'crowd'>): JSX.Element[] =
 const Ahead = memo(({ way }: { readonly way: Way }): JSX.Element => <path className="sky-ahead" d={way.path(0, 1)} />);
 
 const colourOf = ({ tokens }: Flight): string => eraClass(paintOf(tokens[0]));
-const displayIf = (isShown: boolean): string => (isShown ? 'inline' : 'none');
-
-/** Nobody sees a smaller move, in design units. */
-const leastMove = 0.3;
-/** A tail ends at the edge of a small mark, because it would shine through. */
-const smallRadius = 10;
-const joints = 8;
-
-const tailEnd = (flight: Flight, now: number): number =>
-  Math.max(0, shareOf(flight, now) - (flight.size !== 'small' ? 0 : smallRadius / flight.way.length));
-
-/** A browser repaints the whole box of a path that changes. So a tail has a long part that seldom grows, and a short tip. */
-const jointOf = (flight: Flight, now: number): number => Math.floor(tailEnd(flight, now) * joints) / joints;
-const laidOf = (flight: Flight, now: number): string => flight.way.path(0, jointOf(flight, now));
-const tipOf = (flight: Flight, now: number): string => flight.way.path(jointOf(flight, now), tailEnd(flight, now));
-
-/** Makes a flight the datum of the element that React draws for it. */
-const boundTo =
-  (flight: Flight) =>
-  (element: SVGElement | null): void =>
-    void select(element).datum(flight);
-
-/**
- * Returns a function that moves everything that `Messages` and `Tails` have drawn to its place at an instant. Messages sink behind their card
- * only while time moves: if it stands still, half a message would be hidden.
- */
-export function attachFlights(group: SVGGElement, tailGroup: SVGGElement): (now: number, isMoving: boolean) => void {
-  const tails = select(tailGroup).selectAll<SVGGElement, Flight>('.sky-tail');
-  const messages = select(group).selectAll<SVGGElement, Flight>('.sky-messages > g, .sky-heartbeat');
-  const [laid, tips] = [tails.select('.sky-laid'), tails.select('.sky-tip')];
-  const [marks, pills] = [messages.select('.sky-marks'), messages.select('.sky-pill')];
-  const flights = [...tails.data(), ...messages.data()];
-  let [moved, wasMoving] = [Number.NaN, false];
-  return (now, isMoving) => {
-    // While the reader reads, messages crawl. Each move makes the browser paint the sky again.
-    if (isMoving && wasMoving && moveLessThan(leastMove, flights, moved, now)) return;
-    laid
-      .filter((flight) => Number.isNaN(moved) || jointOf(flight, now) !== jointOf(flight, moved))
-      .attr('d', (flight) => laidOf(flight, now));
-    [moved, wasMoving] = [now, isMoving];
-    const visibility = ({ sunkAt, at }: Flight): string | null =>
-      now < sunkAt && (isMoving || now <= at) ? null : 'hidden';
-    tails.attr('visibility', (flight) => (now > flight.at ? 'hidden' : visibility(flight)));
-    tips.attr('d', (flight) => tipOf(flight, now));
-    messages.attr('visibility', visibility).attr('transform', (flight) => translateTo(placeOf(flight, now)));
-    marks.attr('display', (flight) => displayIf(!hasName(flight, now)));
-    pills.attr('display', (flight) => displayIf(hasName(flight, now)));
-  };
-}

@@ -9,6 +9,7 @@ import type { PlayerState } from '../../state/player/contract';
 import { timeLeft } from '../../state/player/playback/time-left';
 import { usePlayerStore } from '../../state/player/use-player';
 import { useReducedMotion } from '../hooks/reduced-motion';
+import { boundTo } from './bound-to';
 import type { Dial } from './dial';
 import { eraClass } from './mark';
 import { translateTo } from './ways';
@@ -42,11 +43,7 @@ export function RingedName({ name, dial, ring, era, now }: RingedNameProps): JSX
       {ring && (
         <g transform={`${translateTo(dial)} scale(${(radius / outerRadius).toFixed(3)})`}>
           <circle className="ring-plate" r={outerRadius} />
-          <path
-            ref={(element) => void select(element).datum(ring)}
-            className="ring-left"
-            d={arcOf(shareOf(ring, ring.due - now))}
-          />
+          <path ref={boundTo(ring)} className="ring-left" d={arcOf(shareOf(ring, ring.due - now))} />
         </g>
       )}
       <text

@@ -77,7 +77,7 @@ describe('the page with two-phase commit', () => {
       const svg = renderToStaticMarkup(<PrintedStage {...part} now={instant(at - 1)} />);
       const cut = Number(/class="sky-cut" d="M([\d.]+)/.exec(svg)?.[1]);
       const messages = (/class="sky-crowd">.*?class="sky-(?:heartbeat|messages)/.exec(svg)?.[0] ?? '').split(
-        '<g transform="translate(',
+        'class="sky-marks" transform="translate(',
       );
       const places = messages.filter((message) => message.includes('>abort<')).map(Number.parseFloat);
       expect(places.length).toBeGreaterThan(0);
