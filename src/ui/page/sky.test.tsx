@@ -103,3 +103,14 @@ it('a request for a vote has its name and a tail, even if it will change nothing
   while (inFlight(worldAtPlayhead(player.getState())).length === 0) player.getState().stepBack();
   expect(markupIn(createPage(player), <StoryStage />)).toMatch(/class="sky-tail .*>RequestVote</);
 });
+
+it.each([
+  [9, 'elements', 168],
+  [10, 'the canvas', 0],
+])('%i servers draw more than 160 proposals with %s', (servers, _, elements) => {
+  const writes = Array.from({ length: 21 }, (_, i) => `S${servers} create /n${i} x`);
+  const { player } = runOf('zookeeper', ['run settled', ...writes].join('; '), `servers: ${servers}`);
+  const markup = markupIn(createPage(player), <StoryStage />);
+  expect(markup.split('class="sky-marks"').length - 1).toBe(elements);
+  expect(markup.includes('<canvas')).toBe(elements === 0);
+});
