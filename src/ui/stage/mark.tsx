@@ -47,7 +47,7 @@ export const markWidth = (token: Pick<Token, 'form' | 'label'>, height: number):
 
 const pills: readonly Token['form'][] = ['request', 'notice', 'question', 'ballot'];
 export const cornerRadius = ({ form }: Pick<Token, 'form'>, height: number): number =>
-  isVote({ form }) || pills.includes(form) ? height / 2 : 5;
+  isVote({ form }) || pills.includes(form) ? height / 2 : Math.min(5, round(height / 4));
 
 /** The class that gives a mark its colours. */
 export function lookClass({ form, final }: Pick<Token, 'form' | 'final'>): string {
