@@ -1,4 +1,4 @@
-import { type JSX, useRef } from 'react';
+import { type JSX, type Ref, useImperativeHandle, useRef } from 'react';
 import type { Place } from '../../engine/contract/story';
 import { isByHand } from '../../engine/kernel/by-hand';
 import type { AnyWorld } from '../../engine/runs/any-trace';
@@ -14,7 +14,7 @@ import { CausePointer } from '../stage/cause-box';
 import { clearOfCause } from '../stage/clear-of-cause';
 import { isLargeCluster, isPainted } from '../stage/crowd';
 import { CrowdCanvas } from '../stage/crowd-canvas';
-import { flightsIn } from '../stage/flights';
+import { flightsIn, type Flight as ShownFlight } from '../stage/flights';
 import { LabelledWays, Messages, SmallMessages, Tails } from '../stage/messages';
 import type { PlacedCause } from '../stage/place-cause';
 import type { Row, Seat } from '../stage/row';
@@ -38,6 +38,8 @@ interface SkyProps {
   readonly measures: Measures;
   readonly inFlight: readonly Flight[] | undefined;
   readonly cause: PlacedCause | null;
+  /** Receives the messages that the sky has drawn. */
+  readonly flightsRef: Ref<readonly ShownFlight[]>;
 }
 
 /** The wires, the messages in flight, and those that wait at a cut. */
@@ -52,6 +54,7 @@ export function Sky({
   measures,
   inFlight,
   cause,
+  flightsRef,
 }: SkyProps): JSX.Element {
   const entry = usePlayer((state) => state.entry);
   const state = usePlayerStore().getState();
@@ -68,6 +71,7 @@ export function Sky({
   const tails = useRef<SVGGElement>(null);
   useFlight(world, () => group.current && tails.current && attachFlights(group.current, tails.current));
   const flights = [...large, ...crowd, ...heartbeats];
+  useImperativeHandle(flightsRef, () => flights);
   const look = crowdLookOf(crowd, row, sizes);
   const [drawn, painted] = isPainted(places, flights.length) ? [[], crowd] : [crowd, []];
   return (

@@ -1,4 +1,4 @@
-import { type JSX, useEffect, useState } from 'react';
+import { type JSX, useEffect, useRef, useState } from 'react';
 import { positionOf } from '../../engine/kernel/world';
 import { currentTrace } from '../../engine/runs/selectors';
 import type { Flight } from '../../engine/story/telling';
@@ -11,6 +11,7 @@ import { VerbBar } from '../actions/menu/verb-bar';
 import { late } from '../late/late';
 import { useStoryMeasures, useToldRun } from '../layout/use-story';
 import { Cards } from '../stage/cards';
+import type { Flight as ShownFlight } from '../stage/flights';
 import { usePlacedCause } from '../stage/place-cause';
 import { placesIn } from '../stage/places-in';
 import { middleOf } from '../stage/row';
@@ -66,6 +67,7 @@ export function StoryStage({
     usePlayer((state) => (hasSky ? shownCause(state) : undefined)),
     stage,
   );
+  const flights = useRef<readonly ShownFlight[]>(null);
   // A picture that is rendered to text needs no hands.
   const [isLive, setLive] = useState(false);
   useEffect(() => setLive(true), []);
@@ -79,13 +81,14 @@ export function StoryStage({
       {hasSky && (
         <Sky
           {...{ world, run, row, seats, places, sizes, cause }}
+          flightsRef={flights}
           chosen={position}
           inFlight={inFlight}
           measures={rulesOff.below}
         />
       )}
       <Cards
-        {...{ world, run, row, places, sizes, measures, cause }}
+        {...{ world, run, row, places, sizes, measures, cause, flights }}
         chosen={box ?? null}
         isNumbered={isNumbered}
         markedDisk={markedDisk}

@@ -1,12 +1,13 @@
 import type { JSX } from 'react';
 import { type Cell, isToken, type Token } from '../../engine/contract/story';
 import { textWidth } from '../../engine/text/text-width';
+import { entryKey } from './arrivals';
 import { type CellRow, cellsWithin, earlierMark, hasTermLabels, type RowCell } from './card-cells';
 import type { CardProps } from './card-props';
 import { paintOf } from './era-colour';
 import { emptyLine, firstFitting, type Line } from './line-of-parts';
 import { columnMark, eraClass, fitsColumn, Mark } from './mark';
-import { At, Pieces } from './pieces';
+import { Arriving, Pieces } from './pieces';
 import { middleOf } from './row';
 
 /** Between the log, the marks and the text. */
@@ -207,7 +208,13 @@ const Cells = ({ cells: { places, earlier, height }, x, y, isPointed }: CellsPro
       </text>
     )}
     {places.map(({ cell, x: middle, width }) => (
-      <At key={`${cell.slot} ${cell.where === 'missing'}`} x={x + middle} y={y}>
+      <Arriving
+        key={`${cell.slot} ${cell.where === 'missing'}`}
+        id={cell.where === 'disk' ? entryKey(cell) : null}
+        x={x + middle}
+        y={y}
+        height={height}
+      >
         {cell.where === 'memory' ? (
           <rect
             className={`card-slot ${eraClass(paintOf(cell))}`}
@@ -230,7 +237,7 @@ const Cells = ({ cells: { places, earlier, height }, x, y, isPointed }: CellsPro
             rx={7}
           />
         )}
-      </At>
+      </Arriving>
     ))}
   </>
 );
@@ -265,18 +272,23 @@ function ColumnCells({ box, row, place }: CardProps): JSX.Element | null {
   const newest = place.cells.findLast(({ where }) => where === 'disk');
   if (newest !== undefined && fitsColumn(entryOf(newest), box))
     return (
-      <At x={middleOf(box)} y={row.bottom - 17}>
+      <Arriving id={entryKey(newest)} x={middleOf(box)} y={row.bottom - 17} height={columnMark}>
         <Mark {...entryOf(newest)} height={columnMark} />
-      </At>
+      </Arriving>
     );
   const open = place.cells.findLast(({ committed, where }) => !committed && where !== 'memory');
   if (open === undefined) return null;
   const width = box.width * 0.55;
-  const y = row.bottom - 20;
   return (
-    <rect
-      className={`card-column-cell ${eraClass(paintOf(open))}`}
-      {...{ x: middleOf(box) - width / 2, y, width, height: 12, rx: 5 }}
-    />
+    <Arriving id={entryKey(open)} x={middleOf(box)} y={row.bottom - 14} height={12}>
+      <rect
+        className={`card-column-cell ${eraClass(paintOf(open))}`}
+        x={-width / 2}
+        y={-6}
+        width={width}
+        height={12}
+        rx={5}
+      />
+    </Arriving>
   );
 }

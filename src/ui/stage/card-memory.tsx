@@ -4,10 +4,11 @@ import type { Translate } from '../../engine/i18n/translator';
 import { asShortMark, longLabel } from '../../engine/story/ballot-text';
 import { textWidth } from '../../engine/text/text-width';
 import { leastHandheldText } from '../layout/geometry';
+import { entryKey } from './arrivals';
 import { entryOf, namedCells } from './card-disk';
 import type { CardProps } from './card-props';
 import { dialOf, isUpright, memoryOf } from './dial';
-import { firstFitting, type Line } from './line-of-parts';
+import { type CardToken, firstFitting, type Line } from './line-of-parts';
 import { checkMark, crossMark, crown, Pieces, padlock, pauseBars, Sign } from './pieces';
 import { middleOf } from './row';
 
@@ -190,7 +191,9 @@ export const marksOf = ({ place, face }: CardProps): readonly Token[] =>
 function linesOf(props: CardProps): readonly Parts[] {
   const { place, face } = props;
   const unsaved = [namedCells(props), place.cells].flatMap((cells): readonly Parts[] => {
-    const entries = cells.filter(({ where }) => where === 'memory').map((cell) => ({ ...entryOf(cell), wave: '' }));
+    const entries = cells
+      .filter(({ where }) => where === 'memory')
+      .map((cell): CardToken => ({ ...entryOf(cell), wave: '', entryKey: entryKey(cell) }));
     return entries.length === 0 ? [] : [[{ id: 'story.stage.saving', values: {} }, ...entries], entries];
   });
   const own = face.lines ?? [place.stance];

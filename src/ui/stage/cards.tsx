@@ -1,4 +1,4 @@
-import { type JSX, type MouseEvent, useRef } from 'react';
+import { type JSX, type MouseEvent, type RefObject, useRef } from 'react';
 import type { Face, Place } from '../../engine/contract/story';
 import { useWords } from '../../engine/i18n/use-words';
 import { isByHand } from '../../engine/kernel/by-hand';
@@ -20,10 +20,12 @@ import { useRunningFooters } from './card-footer';
 import { CauseBox } from './cause-box';
 import { describeCard, withRing } from './describe-card';
 import { describeCuts } from './describe-cuts';
+import type { Flight } from './flights';
 import type { PlacedCause } from './place-cause';
 import { useRings, useRunningRings } from './ring';
 import type { Box, Row } from './row';
 import type { Sizes } from './sizes';
+import { useArrivals } from './use-arrivals';
 import { useCardButton } from './use-card-button';
 import { shownInstant } from './use-flight';
 import { usePointed } from './use-pointed';
@@ -40,6 +42,8 @@ export interface CardsProps {
   readonly measures: Measures;
   readonly chosen: Box | null;
   readonly cause: PlacedCause | null;
+  /** The messages in the sky. A new entry lands from the one that has brought it. */
+  readonly flights: RefObject<readonly Flight[] | null>;
 }
 
 /** All processes. A click, Enter or the space bar chooses one. */
@@ -54,12 +58,14 @@ export function Cards({
   isNumbered,
   markedDisk,
   cause,
+  flights,
 }: CardsProps): JSX.Element {
   const words = useWords();
   const player = usePlayerStore();
   const step = usePlayer((state) => state.step);
   const picture = useRef<SVGSVGElement>(null);
   useSlide(picture, row);
+  useArrivals(picture, { world, places, sizes, flights });
   const story = usePlayer(({ entry }) => entry.story);
   const state = stagePosition(player.getState());
   const trace = currentTrace(state);

@@ -5,6 +5,11 @@ import { isVote } from '../../engine/story/ballot-text';
 import { textWidth } from '../../engine/text/text-width';
 import { markWidth } from './mark';
 
+export interface CardToken extends Token {
+  /** Which entry of the log it shows, if any. */
+  readonly entryKey?: string;
+}
+
 /** A word or a mark in a line on a card. `x` is the left end of a word and the centre of a mark. */
 export type Piece =
   | {
@@ -14,7 +19,7 @@ export type Piece =
       readonly isOver: boolean;
       readonly isLight?: boolean;
     }
-  | { readonly type: 'mark'; readonly x: number; readonly token: Token; readonly isNew: boolean };
+  | { readonly type: 'mark'; readonly x: number; readonly token: CardToken };
 
 export interface Line extends LineSizes {
   readonly pieces: readonly Piece[];
@@ -85,7 +90,7 @@ function lay(parts: readonly Part[], was: string | null, sizes: LineSizes, words
     if (isToken(part)) {
       if (was !== null && part === parts.find(isToken)) write(was, true);
       const width = markWidth(part, sizes.mark);
-      pieces.push({ type: 'mark', x: end + width / 2, token: part, isNew: was !== null });
+      pieces.push({ type: 'mark', x: end + width / 2, token: part });
       end += width + gap;
     } else write(words(part.id, part.values), false);
   return { ...sizes, pieces, width: Math.max(0, end - gap) };

@@ -1,11 +1,32 @@
 import type { JSX, ReactNode, SVGProps } from 'react';
 import { textWidth } from '../../engine/text/text-width';
-import type { Line } from './line-of-parts';
+import { type CardMark, type Pose, voteKey } from './arrivals';
+import { boundTo } from './bound-to';
+import type { CardToken, Line } from './line-of-parts';
 import { Mark } from './mark';
 import { translateTo } from './ways';
 
 export const At = ({ children, ...place }: { x: number; y: number; children: ReactNode }): JSX.Element => (
   <g transform={translateTo(place)}>{children}</g>
+);
+
+interface ArrivingProps extends Pose {
+  /** The key by which `useArrivals` knows this mark. Null if it never moves. */
+  readonly id: string | null;
+  readonly children: ReactNode;
+}
+
+/** A mark at its place on a card. React sets the outer transform, and D3 the inner one. */
+export const Arriving = ({ id, children, ...pose }: ArrivingProps): JSX.Element => (
+  <At x={pose.x} y={pose.y}>
+    {id === null ? (
+      children
+    ) : (
+      <g ref={boundTo<CardMark>({ key: id, ...pose })} className="card-mark">
+        {children}
+      </g>
+    )}
+  </At>
 );
 
 export const crown = 'M2.5 12.5h11M2.5 10L2 4.5l3.3 2.7L8 3l2.7 4.2L14 4.5l-.5 5.5z';
@@ -37,6 +58,8 @@ const condensed = (fontSize: number, width: number): SVGProps<SVGTextElement> =>
   lengthAdjust: 'spacingAndGlyphs',
 });
 
+const arrivalKey = ({ form, entryKey }: CardToken): string | null => (form === 'vote' ? voteKey : (entryKey ?? null));
+
 /** Words and marks next to each other. */
 export const Pieces = ({
   line: { pieces, font, mark, isBold, condensedBelow = 0 },
@@ -58,11 +81,15 @@ export const Pieces = ({
           {piece.text}
         </text>
       ) : (
-        <At key={`${piece.x} ${piece.token.label}`} x={x + piece.x} y={y}>
-          <g className={piece.isNew ? 'card-new' : undefined}>
-            <Mark {...piece.token} height={mark} />
-          </g>
-        </At>
+        <Arriving
+          key={`${piece.x} ${piece.token.label}`}
+          id={arrivalKey(piece.token)}
+          x={x + piece.x}
+          y={y}
+          height={mark}
+        >
+          <Mark {...piece.token} height={mark} />
+        </Arriving>
       ),
     )}
   </>

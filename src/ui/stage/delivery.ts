@@ -1,0 +1,26 @@
+import type { ProcessId } from '../../engine/kernel/ids';
+import type { Interval } from '../../engine/story/pacing';
+import type { Pose } from './arrivals';
+import { type Flight, hasName, placeOf } from './flights';
+import { cargoOf, pillWidth, widthOf } from './pill';
+import type { Sizes } from './sizes';
+
+/** Where the entries were on the last message that brought some to a process during this time. Null if none did. */
+export function deliveryTo(
+  process: ProcessId,
+  flights: readonly Flight[],
+  during: Interval,
+  sizes: Sizes,
+): Pose | null {
+  const flight = flights
+    .filter(({ to, at }) => to === process && during.from <= at && at <= during.to)
+    .findLast(({ tokens }) => tokens.some(({ form }) => form === 'entry' || form === 'snapshot'));
+  if (flight === undefined) return null;
+  const { tokens, at, size } = flight;
+  const { x, y } = placeOf(flight, at);
+  if (size !== 'full') return { x, y, height: sizes.faint.height };
+  const height = sizes.message;
+  // The entries follow the name of the message.
+  const nameWidth = hasName(flight, at) ? pillWidth(tokens, height) - widthOf(cargoOf(tokens), height) : 0;
+  return { x: x + nameWidth / 2, y, height };
+}
