@@ -1,5 +1,5 @@
 import { select } from 'd3-selection';
-import { type Flight, hasName, moveLessThan, placeOf } from './flights';
+import { type Flight, hasName, isSwarm, moveLessThan, placeOf } from './flights';
 import { jointOf, laidOf, tipOf } from './tail-path';
 import type { MoveFlights } from './use-flight';
 import { translateTo } from './ways';
@@ -19,7 +19,7 @@ export function attachFlights(group: SVGGElement, tailGroup: SVGGElement): MoveF
   let [moved, wasMoving] = [Number.NaN, false];
   return (now, isMoving) => {
     // While the reader reads, messages crawl. Each move makes the browser paint the sky again.
-    if (isMoving && wasMoving && moveLessThan(leastMove, flights, moved, now)) return;
+    if (isMoving && wasMoving && moveLessThan(leastMove(flights), flights, moved, now)) return;
     messages.attr('transform', (flight) => translateTo(placeOf(flight, now)));
     sinking.attr('visibility', (flight) => visibilityOf(flight, now, isMoving));
     const changes = (read: (flight: Flight, now: number) => unknown) => (flight: Flight) =>
@@ -34,8 +34,8 @@ export function attachFlights(group: SVGGElement, tailGroup: SVGGElement): MoveF
   };
 }
 
-/** Nobody sees a smaller move, in design units. */
-const leastMove = 0.3;
+/** Nobody sees a smaller move, in design units. A swarm is slow to paint, and moves in whole units, as on the canvas. */
+const leastMove = (flights: readonly Flight[]): number => (isSwarm(flights) ? 1 : 0.3);
 
 /** A message sinks behind its card only while time moves. If time stands still, half of it would be hidden. */
 const visibilityOf = ({ sunkAt, at }: Flight, now: number, isMoving: boolean): string | null =>
