@@ -14,6 +14,7 @@ export const usualGroups = [
   'rules',
   'build',
   'frames',
+  'stage',
   'messages',
   'keys',
   'points',

@@ -33,6 +33,7 @@ import { pointFigures } from './groups/points';
 import { ruleFigures } from './groups/rules';
 import { seekFigures } from './groups/seek';
 import { sizeFigures } from './groups/size';
+import { stageFigures } from './groups/stage';
 import { traceFigures } from './groups/trace';
 import { treeFigures } from './groups/tree';
 import { waitFigures } from './groups/waits';
@@ -55,6 +56,7 @@ const groups: Readonly<Record<GroupName, (bench: Bench) => Promise<readonly Figu
   rules: ruleFigures,
   build: buildFigures,
   frames: frameFigures,
+  stage: stageFigures,
   acts: actFigures,
   pace: paceFigures,
   messages: messageFigures,
