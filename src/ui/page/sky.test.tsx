@@ -104,13 +104,20 @@ it('a request for a vote has its name and a tail, even if it will change nothing
   expect(markupIn(createPage(player), <StoryStage />)).toMatch(/class="sky-tail .*>RequestVote</);
 });
 
-it.each([
-  [9, 'elements', 168],
-  [10, 'the canvas', 0],
-])('%i servers draw more than 160 proposals with %s', (servers, _, elements) => {
-  const writes = Array.from({ length: 21 }, (_, i) => `S${servers} create /n${i} x`);
-  const { player } = runOf('zookeeper', ['run settled', ...writes].join('; '), `servers: ${servers}`);
-  const markup = markupIn(createPage(player), <StoryStage />);
-  expect(markup.split('class="sky-marks"').length - 1).toBe(elements);
-  expect(markup.includes('<canvas')).toBe(elements === 0);
+describe('a burst of 21 writes', () => {
+  const stageOf = (servers: number): string => {
+    const writes = Array.from({ length: 21 }, (_, i) => `S${servers} create /n${i} x`);
+    const { player } = runOf('zookeeper', ['run settled', ...writes].join('; '), `servers: ${servers}`);
+    return markupIn(createPage(player), <StoryStage />);
+  };
+
+  it('has an element for each proposal among nine servers', () => {
+    const markup = stageOf(9);
+    expect(markup.match(/class="sky-marks"/g)).toHaveLength(21 * 8);
+    expect(markup).not.toContain('<canvas');
+  });
+
+  it('leaves the small proposals to the canvas among ten', () => {
+    expect(stageOf(10)).toMatch(/<canvas.*<g class="sky-crowd"><\/g>/);
+  });
 });
