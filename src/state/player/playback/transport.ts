@@ -48,10 +48,10 @@ export function createTransports(
   const setAll = (changes: Partial<PlayerState>): void => {
     for (const { set } of stores) set(changes);
   };
-  const moveTo = (places: readonly Place[]): void => {
+  const moveTo = (places: readonly Place[], { isSeek = false } = {}): void => {
     for (const [run, { get, set }] of stores.entries()) {
       const place = places[run];
-      if (place !== undefined) set(moved(get(), place));
+      if (place !== undefined) set({ ...moved(get(), place), seeks: get().seeks + Number(isSeek) });
     }
   };
   const finishTelling = (): void => {
@@ -136,8 +136,7 @@ export function createTransports(
   };
   const seek = (when: Instant): void => {
     keepCopy();
-    for (const { get, set } of stores) set({ seeks: get().seeks + 1 });
-    moveTo(placesAt(states(), instant(Math.max(0, Math.round(when)))));
+    moveTo(placesAt(states(), instant(Math.max(0, Math.round(when)))), { isSeek: true });
   };
   /** Pauses and moves to an instant. Null is the beginning. Play shows nothing earlier than a prepared start. */
   const stopAt = (when: Instant | null): void => {
