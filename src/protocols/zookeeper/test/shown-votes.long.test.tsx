@@ -104,5 +104,5 @@ it.each([1440, 390])('at a width of %i, every vote in flight and on a card is th
     <PrintedStage {...run} now={now} measures={measure({ width, height: 900 }, false)} />,
   );
   expect(flying).toBeGreaterThan(1);
-  expect(markup.match(/"token-vote [^>]*><rect[^>]*><\/rect><text[^>]*>S\d/g)).toHaveLength(flying + 3);
+  expect(markup.match(/"token-vote [^>]*>(?:<rect[^>]*><\/rect>)+<text[^>]*>S\d/g)).toHaveLength(flying + 3);
 });
