@@ -50,6 +50,15 @@ it.each([
   expect(inline(rewritten(protocol, reversed))).toBe(`{ ${text} }`);
 });
 
+it('Multi-Paxos reads what it has written for a heartbeat that is too long for the default patience', () => {
+  const written = rewritten('multi-paxos', { heartbeat: '100' });
+  expect(written).toMatchObject({ heartbeat: 100, patience: 150 });
+  expect(rewritten('multi-paxos', written)).toEqual(written);
+  expect(rewritten('multi-paxos', { ...written, patience: '160' })).toEqual([
+    'config.patience 160: scenario.numberIn 200..600000',
+  ]);
+});
+
 describe('a time', () => {
   it.each([
     ['zookeeper', 'tickTime', '200ms', 200],

@@ -43,8 +43,11 @@ export function readSetup(fields: Readonly<Record<string, unknown>>): Read<Setup
   const common = readCommon(root, defaults, rules);
   const field = fieldOf(root, 'config');
   // The heartbeat decides the limits. Its mistakes are reported with the others.
-  const { heartbeat } = readSettings({ ...field, problems: [] }, settings);
-  const { patience, prepares } = readSettings(field, settingsFor(heartbeat));
+  const trial: Field = { ...field, problems: [] };
+  const { heartbeat, patience: given } = readSettings(trial, settings);
+  // A file without `patience` gets the default with any heartbeat. Its export names that value, and must open too.
+  const isDefault = trial.problems.length === 0 && given === settings.patience.initial;
+  const { patience, prepares } = readSettings(field, isDefault ? settings : settingsFor(heartbeat));
   const config: MultiConfig = {
     ...{ servers: members.map(({ id }) => id), proposers, acceptors, heartbeat, patience: [patience, 2 * patience] },
     prepares,
