@@ -1,6 +1,9 @@
 import { openPage, pressInHeader, stepNumber } from './ensemble-page';
 import { expect, test } from './test';
 
+// `browser` can trace only its own tabs.
+test.use({ newContext: true });
+
 // Chromium joins the consequences of all rules with `:has`. So one rule that ends in `*` can spoil every step.
 test('a step computes the styles of what it changes, and not of the whole page', async ({ page, browser }) => {
   await openPage(page);

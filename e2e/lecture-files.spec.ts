@@ -5,6 +5,9 @@ import { drawnPicture } from './drawn-picture';
 import { givenLecture } from './given-lecture';
 import { expect, test } from './test';
 
+// One test has two tabs, and one changes the quota of the storage.
+test.use({ newContext: true });
+
 const frozenZip = 'test/stored-formats/lecture-with-pdf.zip';
 const patiently = { timeout: 60_000 };
 const unzipped = (path) => unzipSync(readFileSync(path));

@@ -10,7 +10,7 @@ import { expect as quickly, test } from './test';
 const expect = quickly.configure({ timeout: 60_000 });
 const run = '#scenario=main-job';
 
-test.use({ reducedMotion: 'reduce', actionTimeout: 60_000 });
+test.use({ reducedMotion: 'reduce', actionTimeout: 60_000, newContext: true });
 
 /** Collects errors, what the policy has blocked, and requests for anything but a document or its own parts. */
 function troublesOf(page) {

@@ -21,8 +21,7 @@ import { isPair, releases, samplesOf } from '../scripts/release/samples';
 import { seenOn } from '../scripts/release/screens';
 import { openHomework, openPage } from './ensemble-page';
 import { byPage, runInTurn, withoutRepeats } from './released-in-turn';
-import { test } from './reused-tab';
-import { expect } from './test';
+import { expect, test } from './test';
 
 const patiently = { timeout: 60_000 };
 

@@ -13,7 +13,8 @@ import {
 } from './ensemble-page';
 import { expect, type Page, test } from './test';
 
-test.use(inWorkbench);
+// Tabs that share the storage must run in parallel, as they do for users.
+test.use({ ...inWorkbench, newContext: true });
 
 /** What the page shows: its step, its time and its servers, as text. */
 async function shown(page: Page): Promise<readonly string[]> {

@@ -6,6 +6,9 @@ import { claim, leaders, openHomework, openPage, server, stepNumber, toEnd } fro
 import { sideways, tapInSight, upright } from './phones';
 import { expect, type Page, test } from './test';
 
+// One test has two tabs, and one counts requests.
+test.use({ newContext: true });
+
 const headline = (page: Page) => page.getByTestId('study-claim');
 
 async function saved(page: Page, button: string): Promise<string> {

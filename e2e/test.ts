@@ -1,17 +1,49 @@
-import { test as base } from '@playwright/test';
+import { type BrowserContextOptions, test as base } from '@playwright/test';
+import { type ContextPool, createContextPool, neverIdle, oneProcessPerContext } from './context-pool';
 
 export { expect, type FrameLocator, type Locator, type Page, type Route } from '@playwright/test';
 
-export const neverIdle = 'window.requestIdleCallback = () => 0';
+interface Options {
+  /**
+   * An idle page loads all its parts and every protocol, which doubles the cost of a short test. So by default the page
+   * is never idle, and loads each part on demand. With this option, it is as users have it on their first visit.
+   */
+  readonly preloads: boolean;
+  /**
+   * By default, a test gets a new tab in the emptied context of an earlier test, where the scripts are already compiled.
+   * With this option, it gets a new context, in which the cache is empty and each tab has its own process.
+   */
+  readonly newContext: boolean;
+  /** Playwright's own fixture with every option of the context. Its types do not list it. */
+  readonly _combinedContextOptions: BrowserContextOptions;
+}
 
-/**
- * An idle page loads all its parts and every protocol, which doubles the cost of a short test. So the page is never idle
- * here, and loads each part on demand. `test.use({ preloads: true })` gives a test the page as users have it.
- */
-export const test = base.extend<{ preloads: boolean }>({
+export const test = base.extend<Options, { contextPool: ContextPool }>({
   preloads: [false, { option: true }],
-  context: async ({ context, preloads }, use) => {
-    if (!preloads) await context.addInitScript(neverIdle);
-    await use(context);
+  newContext: [false, { option: true }],
+  contextPool: [
+    async ({ playwright, launchOptions: { args = [] } }, use) => {
+      const browser = await playwright.chromium.launch({ args: [...args, oneProcessPerContext] });
+      await use(createContextPool(browser));
+      await browser.close();
+    },
+    { scope: 'worker' },
+  ],
+  context: async (
+    { browser, contextPool, preloads, newContext, _combinedContextOptions: options, actionTimeout, navigationTimeout },
+    use,
+  ) => {
+    if (newContext || preloads || options.serviceWorkers !== 'block') {
+      const context = await browser.newContext();
+      if (!preloads) await context.addInitScript(neverIdle);
+      await use(context);
+      await context.close();
+      return;
+    }
+    // Playwright replaces the worker after a failure, so no test gets the context of a failed one.
+    const key = JSON.stringify([options, actionTimeout, navigationTimeout]);
+    const pooled = await contextPool.acquire(key);
+    await use(pooled.context);
+    await contextPool.release(key, pooled);
   },
 });
