@@ -28,6 +28,8 @@ export default defineConfig({
     { name: 'long-rest', testMatch: quickFiles, grepInvert: /@quick\b/ },
     { name: 'long', testIgnore: quickFiles },
   ],
+  // A bundle of `scripts/node-bundle.mjs` is plain JavaScript already.
+  build: { external: ['**/ensemble-bundle-*/*'] },
   outputDir: 'test-results/e2e',
   globalSetup: './e2e/serve.ts',
   fullyParallel: true,

@@ -1,6 +1,7 @@
-// What needs a browser. `test/released/released.test.ts` checks all other samples, and every link and file.
+// Opens the samples that `checked-fields.ts` gives to the browser. `test/released/released.test.ts` checks all others.
 import { readFileSync } from 'node:fs';
-import { basename, extname, join } from 'node:path';
+import { basename, join } from 'node:path';
+import { dividedFiles, samplesForBrowser } from '../scripts/release/checked-fields';
 import { hosted } from '../scripts/release/hosting';
 import {
   downloadOf,
@@ -17,9 +18,10 @@ import {
   untilShown,
 } from '../scripts/release/page';
 import { withFiller } from '../scripts/release/page-bulk';
-import { isPair, releases, samplesOf } from '../scripts/release/samples';
+import { isPair, releases } from '../scripts/release/samples';
 import { seenOn } from '../scripts/release/screens';
 import { openHomework, openPage } from './ensemble-page';
+import { loadReaders } from './load-readers';
 import { byPage, runInTurn, withoutRepeats } from './released-in-turn';
 import { expect, test } from './test';
 
@@ -27,8 +29,7 @@ const patiently = { timeout: 60_000 };
 
 async function expectShown(page, shows) {
   if (shows.playheads) await untilShown(page, shows);
-  // Not imported at the top: every worker reads this file, and most never need the engine.
-  const { showsOfLink } = await import('../scripts/release/shows');
+  const { showsOfLink } = await loadReaders();
   expect(await showsOfLink(await sharedLink(page))).toMatchObject(shows);
 }
 
@@ -46,20 +47,17 @@ async function openLecture(page, file) {
   await page.getByTestId('lecture-stop').first().waitFor();
 }
 
-/** One sample of each kind. The kinds take turns, so that they come from different protocols. */
-function oneOfEach(samples, kindOf) {
-  return [...new Set(samples.map(kindOf))].map((kind, turn) => {
-    const alike = samples.filter((sample) => kindOf(sample) === kind);
-    return alike[turn % alike.length];
-  });
-}
+const chosen = Object.fromEntries(dividedFiles.map((file) => [file, samplesForBrowser(file)]));
+
+const chosenOf = ({ name }, file) =>
+  chosen[file].flatMap(({ release, sample }) => (release.name === name ? sample : []));
 
 /** The names and bytes of the files that a sample has. */
 const filesOf = ({ folder }, ...names) =>
   names.map((name) => name && [name, readFileSync(join(folder, name), 'base64')]);
 
 function pairChecks(release) {
-  const pairs = samplesOf(release, 'links').filter(isPair);
+  const pairs = chosenOf(release, 'links').filter(isPair);
   return pairs.map(({ name, link, shows }) => ({
     kind: 'pair',
     name,
@@ -68,16 +66,16 @@ function pairChecks(release) {
       await page.emulateMedia({ reducedMotion: 'reduce' });
       await page.goto(`/${link}`);
       // Some links store a second run that ends before the playhead of the first.
-      const { playedOn } = await import('../scripts/release/shows');
+      const { opened, playedOn } = await loadReaders();
       const [first, second] = shows.runs;
-      await expectShown(page, { ...shows, runs: [first, { ...(await playedOn(link)), acts: second.acts }] });
+      await expectShown(page, { ...shows, runs: [first, { ...playedOn(await opened(link)), acts: second.acts }] });
     },
   }));
 }
 
 function linkChecks(release) {
-  const singles = samplesOf(release, 'links').filter((sample) => !isPair(sample));
-  return oneOfEach(singles, ({ name }) => name.split(', ').at(-1)).map(({ name, link, shows }) => ({
+  const singles = chosenOf(release, 'links').filter((sample) => !isPair(sample));
+  return singles.map(({ name, link, shows }) => ({
     kind: 'link',
     name,
     data: [link, shows],
@@ -90,7 +88,7 @@ function linkChecks(release) {
 }
 
 const fileChecks = (release) =>
-  oneOfEach(samplesOf(release, 'opened-files'), ({ file }) => extname(file)).map(({ file, shows }) => ({
+  chosenOf(release, 'opened-files').map(({ file, shows }) => ({
     kind: 'dropped file',
     name: file,
     data: [filesOf(release, file), shows],
@@ -102,25 +100,23 @@ const fileChecks = (release) =>
   }));
 
 const htmlChecks = (release) =>
-  samplesOf(release, 'html-files')
-    .filter(({ contents, words, address }) => contents.runs ?? words ?? address)
-    .map(({ name, html, contents, words = [], address }) => ({
-      kind: 'HTML file',
-      name,
-      data: [html, contents, words, address],
-      async run(page) {
-        if (page.url() === 'about:blank') await openPage(page);
-        await dropFile(page, 'mine.html', withFiller(html));
-        if (contents.runs) await expectShown(page, contents);
-        // An assignment opens by way of the list, which can have an earlier sample with the same title.
-        if (contents.value?.tasks) await expect(page).toHaveURL(/#round=/, patiently);
-        for (const text of words) await expect(page.getByTestId(/^(?:course|study)$/)).toContainText(text, patiently);
-        if (address) await expect(page).toHaveURL(({ hash }) => hash.startsWith(address));
-      },
-    }));
+  chosenOf(release, 'html-files').map(({ name, html, contents, words = [], address }) => ({
+    kind: 'HTML file',
+    name,
+    data: [html, contents, words, address],
+    async run(page) {
+      if (page.url() === 'about:blank') await openPage(page);
+      await dropFile(page, 'mine.html', withFiller(html));
+      if (contents.runs) await expectShown(page, contents);
+      // An assignment opens by way of the list, which can have an earlier sample with the same title.
+      if (contents.value?.tasks) await expect(page).toHaveURL(/#round=/, patiently);
+      for (const text of words) await expect(page.getByTestId(/^(?:course|study)$/)).toContainText(text, patiently);
+      if (address) await expect(page).toHaveURL(({ hash }) => hash.startsWith(address));
+    },
+  }));
 
 const savedRunChecks = (release) =>
-  samplesOf(release, 'saved-runs').map(({ name, stored, runs }) => ({
+  chosenOf(release, 'saved-runs').map(({ name, stored, runs }) => ({
     kind: 'saved runs',
     name,
     data: [stored, runs],
@@ -140,7 +136,7 @@ const savedRunChecks = (release) =>
   }));
 
 const studyChecks = (release) =>
-  samplesOf(release, 'study').map(
+  chosenOf(release, 'study').map(
     ({ name, stored, link = '#study', tab, files, words = [], marks, grades, gradebook }) => ({
       kind: tab === 'teacher' ? 'grading' : 'study',
       name,
@@ -164,7 +160,7 @@ const studyChecks = (release) =>
   );
 
 function courseChecks(release) {
-  const samples = samplesOf(release, 'course').filter(({ words, marks, csv }) => words ?? marks ?? csv);
+  const samples = chosenOf(release, 'course');
   return samples.map(({ kind, name, stored, link, file, pdf, words = [], marks = {}, csv }) => ({
     kind,
     name,
@@ -191,7 +187,7 @@ function courseChecks(release) {
 }
 
 const screenChecks = (release) =>
-  samplesOf(release, 'screens').map((sample) => ({
+  chosenOf(release, 'screens').map((sample) => ({
     kind: `${sample.kind} screen`,
     name: `/${sample.link}`,
     data: [sample, filesOf(release, sample.file)],
@@ -199,12 +195,12 @@ const screenChecks = (release) =>
     isAlone: sample.stored !== undefined || sample.link.startsWith('?') || sample.link === '#practise=list',
     async run(page) {
       await page.emulateMedia({ reducedMotion: 'reduce' });
-      expect(await seenOn(page, sample, release.folder)).toMatchObject(sample.seen);
+      expect(await seenOn(page, sample, release.folder, loadReaders)).toMatchObject(sample.seen);
     },
   }));
 
 const frameChecks = (release) =>
-  samplesOf(release, 'embeds').map(({ address, first, talk }, i) => ({
+  chosenOf(release, 'embeds').map(({ address, first, talk }, i) => ({
     kind: 'frame',
     name: `frame ${i + 1} at ${address.slice(0, 50)}`,
     data: [address, first, talk],
@@ -239,7 +235,7 @@ const pages = releases().flatMap((release, turn) => {
 for (const [title, checks] of withoutRepeats(pages)) test(title, ({ page }) => runInTurn(page, checks));
 
 const hostings = releases().flatMap((release) =>
-  samplesOf(release, 'hosting').map((sample) => ({ ...sample, release, call: sample.args.join(' ') })),
+  chosenOf(release, 'hosting').map((sample) => ({ ...sample, release, call: sample.args.join(' ') })),
 );
 for (const call of new Set(hostings.map((each) => each.call)))
   test(`a released call hosts the page: ${call}`, async () => {
@@ -249,8 +245,8 @@ for (const call of new Set(hostings.map((each) => each.call)))
   });
 
 for (const release of releases())
-  for (const { seen, ...call } of samplesOf(release, 'packs'))
+  for (const { seen, ...call } of chosenOf(release, 'packs'))
     test(`a call of ${release.name} works: ${call.args.join(' ').slice(0, 60)}`, async () => {
-      const { packed } = await import('../scripts/release/packing');
+      const { packed } = await loadReaders();
       expect(await packed(call, release.folder)).toMatchObject(seen);
     });

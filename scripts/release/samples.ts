@@ -175,10 +175,18 @@ export interface Release {
   readonly folder: string;
 }
 
+/** The oldest comes first. */
 export const releases = (): readonly Release[] =>
   readdirSync(releasedFolder, { withFileTypes: true })
     .filter((entry) => entry.isDirectory())
-    .map(({ name }) => ({ name, folder: join(releasedFolder, name) }));
+    .map(({ name }) => ({ name, folder: join(releasedFolder, name) }))
+    .sort((a, b) => versionOf(a).localeCompare(versionOf(b), 'en', { numeric: true }) || (a.name < b.name ? -1 : 1));
+
+/** A folder with a suffix belongs to the release of its commit. */
+function versionOf({ name }: Release): string {
+  const [commit = name] = name.split('-');
+  return JSON.parse(readFileSync(join(releasedFolder, commit, 'release.json'), 'utf8')).engine;
+}
 
 /** Empty if the release had nothing of this kind. */
 export function samplesOf<K extends keyof Samples>({ folder }: Release, kind: K): readonly Samples[K][] {

@@ -12,6 +12,7 @@ export async function seenOn(
   page: Page,
   { kind, link, item, stored, file }: Omit<ScreenSample, 'seen'>,
   folder: string,
+  loadShows: () => Promise<Pick<typeof import('./shows'), 'showsOfLink'>> = () => import('./shows'),
 ): Promise<ScreenSample['seen']> {
   if (stored) await fillStorage(page, stored);
   if (file) await page.route(`**/${file}`, (route) => route.fulfill({ path: join(folder, file) }));
@@ -96,7 +97,7 @@ export async function seenOn(
     case 'trace': {
       await untilOpened(page);
       // Only this kind needs the engine.
-      const { showsOfLink } = await import('./shows');
+      const { showsOfLink } = await loadShows();
       return { runs: (await showsOfLink(await sharedLink(page))).runs };
     }
   }

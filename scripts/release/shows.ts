@@ -34,8 +34,7 @@ export async function showsOfLink(link: string): Promise<Shows> {
 }
 
 /** The course of the second run of a link, once it has been played to the playhead of the first. */
-export async function playedOn(link: string): Promise<Course> {
-  const { run, beside } = await opened(link);
+export function playedOn({ run, beside }: OpenedRuns): Course {
   assert(beside !== null, 'the link has two runs');
   const { getState } = createPlayer(known, stillClock());
   getState().show(beside.run, beside.view);

@@ -2,19 +2,27 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
+import { checkedInNode } from '../../scripts/release/checked-fields';
 import { contentsOf } from '../../scripts/release/course-contents';
 import { contentsOfHtml } from '../../scripts/release/html-files';
 import { courseIn, idsIn, jsonIn, outcomeOf, scoresIn, shapeOf } from '../../scripts/release/outputs';
 import { withFiller } from '../../scripts/release/page-bulk';
 import { inputsOf } from '../../scripts/release/rule-inputs';
-import { releases, samplesOf } from '../../scripts/release/samples';
-import { known, opened, playedOn, showsOf, showsOfLink } from '../../scripts/release/shows';
+import { isPair, releases, samplesOf } from '../../scripts/release/samples';
+import { known, opened, playedOn, showsOf } from '../../scripts/release/shows';
 import { madeRunOf } from '../../src/engine/runs/made-run';
 import { currentTrace } from '../../src/engine/runs/selectors';
+import { reopen } from '../../src/engine/sharing/reopen';
+import { runStore } from '../../src/engine/sharing/run-store';
+import { browserShelf } from '../../src/engine/sharing/shelf';
+import { fakeStorage } from '../../src/engine/sharing/storage-fixture';
 import { readTrace } from '../../src/engine/trace-formats/read-trace';
 import { createPlayer } from '../../src/state/player/create-player';
 import { stillClock } from '../../src/state/player/player-fixture';
 import { readScenarioFile } from '../../src/state/player/start/scenario-file';
+import { classCsv, courseScreen } from './course-screen';
+import { marksIn, textIn } from './rendered';
+import { studyScreen } from './study-screen';
 
 it('finds the releases by their folders', () => {
   expect(releases().map(({ name }) => name)).toEqual(
@@ -41,7 +49,7 @@ it('plays the second run of each pair of bbfd09a7 as far as the page of that rel
       releases().find(({ name }) => name === folder),
       'links',
     ).filter(({ name }) => name.endsWith('two runs'));
-  const played = await Promise.all(pairsOf('bbfd09a7').map(({ link }) => playedOn(link)));
+  const played = await Promise.all(pairsOf('bbfd09a7').map(async ({ link }) => playedOn(await opened(link))));
   expect(played).toMatchObject(pairsOf('bbfd09a7-more').map(({ shows }) => shows.runs[1]));
 });
 
@@ -59,31 +67,75 @@ describe.each(releases())('what $name has made', (release) => {
   const withBytes = (arg) =>
     arg?.startsWith('files/') ? [arg, readFileSync(join(release.folder, arg), 'base64')] : arg;
 
-  it.each(samplesOf(release, 'links'))('opens as a link: $name', async ({ link, shows }) => {
-    expect(await once(['link', link], () => showsOfLink(link))).toMatchObject(shows);
+  /** Checks each field that `checked-fields.ts` leaves to Node. One that has no check here fails. */
+  function eachSample(file, title, checksOfFields) {
+    const samples = samplesOf(release, file).filter((sample) => checkedInNode(file, sample).length > 0);
+    it.each(samples)(title, async (sample) => {
+      for (const field of checkedInNode(file, sample)) await checksOfFields[field](sample);
+    });
+  }
+
+  eachSample('links', 'opens as a link: $name', {
+    async shows(sample) {
+      const { link, shows } = sample;
+      const seen = await once(['link', link], () => seenInLink(link));
+      expect(seen.shows).toMatchObject(shows);
+      if (isPair(sample)) expect(seen.playedOn.acts).toEqual(shows.runs[1].acts);
+    },
   });
 
   it.each(samplesOf(release, 'scenario-links'))('opens as a link: %s', async (link, ...expected) => {
     expect(await once(['place', link], () => placeOf(link))).toEqual(expected);
   });
 
-  it.each(samplesOf(release, 'opened-files'))('opens as a file: $file', ({ file, shows }) => {
-    const text = readFileSync(join(release.folder, file), 'utf8');
-    const runOf = file.endsWith('.txt') ? runOfScenario : runOfTrace;
-    expect(once(['file', file, text], () => showsOf(runOf(basename(file), text)))).toMatchObject(shows);
+  eachSample('opened-files', 'opens as a file: $file', {
+    shows({ file, shows }) {
+      const text = readFileSync(join(release.folder, file), 'utf8');
+      const runOf = file.endsWith('.txt') ? runOfScenario : runOfTrace;
+      expect(once(['file', file, text], () => showsOf(runOf(basename(file), text)))).toMatchObject(shows);
+    },
   });
 
-  it.each(samplesOf(release, 'course'))('opens in the course: $kind, $name', ({ contents, ...sample }) => {
-    const input = ['course', sample, withBytes(sample.file)];
-    expect(once(input, () => contentsOf(sample, release.folder))).toMatchObject(contents);
+  eachSample('saved-runs', 'opens from the storage: $name', {
+    async runs({ stored, runs: [newest, ...others] }) {
+      const store = runStoreOver(stored);
+      expect(showsOfSaved((await store.restore()).value)).toMatchObject(newest.shows);
+      for (const { title, shows } of others) {
+        const listed = store.earlier().value.filter((run) => run.title === title);
+        expect(listed, title).toHaveLength(1);
+        expect(showsOfSaved(store.read(listed[0].id).value), title).toMatchObject(shows);
+      }
+    },
   });
 
-  it.each(samplesOf(release, 'html-files'))('opens as an HTML file: $name', async ({ html, contents }) => {
-    expect(await contentsOfHtml(withFiller(html))).toMatchObject(contents);
+  const inStudy = (sample) => studyScreen(sample, release.folder);
+  eachSample('study', 'opens in the study mode: $name', {
+    words: async (sample) => expect(lacking(sample.words, textIn(await inStudy(sample)))).toEqual([]),
+    marks: async (sample) => expect(marksIn(await inStudy(sample), 'question-')).toMatchObject(sample.marks),
   });
 
-  it.each(samplesOf(release, 'rule-inputs'))('gives $rule the same inputs', async ({ scenario, inputs }) => {
-    expect(await inputsOf(scenario)).toMatchObject(inputs);
+  const inCourse = ({ kind, link, stored, file }) =>
+    once(['screen', kind, link, stored, withBytes(file)], () =>
+      courseScreen({ kind, link, stored, file }, release.folder),
+    );
+  eachSample('course', 'opens in the course: $kind, $name', {
+    contents({ contents, ...sample }) {
+      const input = ['course', sample, withBytes(sample.file)];
+      expect(once(input, () => contentsOf(sample, release.folder))).toMatchObject(contents);
+    },
+    words: async (sample) => expect(lacking(sample.words, textIn(await inCourse(sample)))).toEqual([]),
+    marks: async (sample) => expect(marksIn(await inCourse(sample), 'lesson-')).toMatchObject(sample.marks),
+    csv: ({ stored, csv }) => expect(classCsv(stored)).toBe(csv),
+  });
+
+  eachSample('html-files', 'opens as an HTML file: $name', {
+    contents: async ({ html, contents }) =>
+      expect(await once(['html', html], () => contentsOfHtml(withFiller(html)))).toMatchObject(contents),
+  });
+
+  eachSample('rule-inputs', 'gives $rule the same inputs', {
+    inputs: async ({ scenario, inputs }) =>
+      expect(await once(['rule', scenario], () => inputsOf(scenario))).toMatchObject(inputs),
   });
 
   const calls = samplesOf(release, 'calls').map((call) => [call.args.join(' '), call]);
@@ -118,6 +170,24 @@ const checks = {
   },
   ids: (output, ids) => expect(lacking(ids, idsIn(output))).toEqual([]),
 };
+
+async function seenInLink(link) {
+  const runs = await opened(link);
+  return { shows: showsOf(runs.run, runs.beside?.run), playedOn: runs.beside && playedOn(runs) };
+}
+
+function runStoreOver({ localStorage }) {
+  const [local, session] = [fakeStorage(localStorage), fakeStorage()];
+  const locks = { claim: async () => () => undefined };
+  return runStore({ shelf: browserShelf(() => local), locks, tab: () => session, now: () => 0, newId: () => 'new' });
+}
+
+const showsOfSaved = (saved) =>
+  once(['saved', saved], () => {
+    const { run, beside, problem } = reopen(saved, known);
+    expect(problem).toBeUndefined();
+    return showsOf(run, beside?.run);
+  });
 
 async function placeOf(link) {
   const { run } = await opened(link);
