@@ -1,6 +1,6 @@
 // Runs one stage of `npm test` and stops every process that it started.
 import { spawn, spawnSync } from 'node:child_process';
-import { constants, setPriority } from 'node:os';
+import { constants, getPriority, setPriority } from 'node:os';
 import { projectRoot } from './dependencies.mjs';
 import { endWithNpm } from './end-with-npm.mjs';
 
@@ -19,6 +19,11 @@ const isWindows = process.platform === 'win32';
 
 /** @type {Map<number, Promise<unknown>>} */
 const running = new Map();
+/**
+ * The stages whose first process has not ended.
+ * @type {Set<number>}
+ */
+const alive = new Set();
 
 /**
  * Runs a program, by default a Node script, and returns whether it succeeded.
@@ -38,7 +43,8 @@ export async function runStage(
   });
   const { pid } = child;
   if (pid === undefined) return false;
-  if (isPatient) setPriority(pid, constants.priority.PRIORITY_BELOW_NORMAL);
+  // A larger number is a lower priority. Only root may raise a priority.
+  if (isPatient) setPriority(pid, Math.max(getPriority(), constants.priority.PRIORITY_BELOW_NORMAL));
   const silence = setTimeout(() => {
     print(`\nStopped: nothing was printed for ${longestSilenceMs / 60_000} minutes.\n`);
     stop(pid);
@@ -49,8 +55,16 @@ export async function runStage(
       print(output);
     });
   }
-  // A process that the stage left behind would keep its output open, and its port.
-  child.once('exit', () => signalGroup(pid, 'SIGKILL'));
+  alive.add(pid);
+  child.once('exit', () => {
+    alive.delete(pid);
+    // A process that the stage left behind would keep its output open, and its port.
+    signalGroup(pid, 'SIGKILL');
+    // On Windows, or in a process group of its own, such a process survives. Stop waiting for its output then.
+    setTimeout(() => {
+      for (const stream of [child.stdout, child.stderr]) stream.destroy();
+    }, longestGoodbyeMs).unref();
+  });
   /** @type {Promise<number | null>} */
   const closed = new Promise((resolve) => child.once('close', resolve));
   running.set(pid, closed);
@@ -91,7 +105,8 @@ function stop(pid) {
  */
 function signalGroup(pid, signal) {
   if (isWindows) {
-    spawnSync('taskkill', ['/pid', `${pid}`, '/t', '/f'], { stdio: 'ignore' });
+    // `taskkill` finds no children of a process that has ended, and another process can have its id by now.
+    if (alive.has(pid)) spawnSync('taskkill', ['/pid', `${pid}`, '/t', '/f'], { stdio: 'ignore' });
     return;
   }
   try {

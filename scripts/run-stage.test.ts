@@ -1,4 +1,4 @@
-import { spawn } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { longestSilenceMs, runStage } from './run-stage.mjs';
 
@@ -46,10 +46,26 @@ it('stops the children that a stage leaves behind', async () => {
   expect(await runStage(['-e', `${startChild} setTimeout(() => process.exit(0), 200)`], { print })).toBe(true);
 });
 
+it('stops waiting for a process that a stage leaves behind in another process group', async () => {
+  // It ends with an error once nothing reads its output.
+  const writer = `setInterval(() => process.stdout.write('working'), 20);`;
+  const code = `require('child_process').spawn(process.execPath, ['-e', ${JSON.stringify(writer)}], { stdio: 'inherit', detached: true }).unref();`;
+  expect(await runStage(['-e', code], { print: () => vi.advanceTimersByTime(1000) })).toBe(true);
+});
+
 const module = JSON.stringify(new URL('./run-stage.mjs', import.meta.url).href);
 const npmTestCode = `import { runStage, stopStagesOnInterrupt } from ${module};
   stopStagesOnInterrupt();
   await runStage(['-e', ${JSON.stringify(startChild)}]);`;
+
+it('never raises the priority of a patient stage', () => {
+  const code = `import { setPriority } from 'node:os';
+    import { runStage } from ${module};
+    setPriority(19);
+    await runStage(['-p', 'os.getPriority() + ""'], { isPatient: true });`;
+  const { stdout, stderr } = spawnSync(process.execPath, ['--input-type=module', '-e', code], { encoding: 'utf8' });
+  expect([stdout, stderr]).toEqual(['19\n', '']);
+});
 
 it('stops every stage before an interrupt ends npm test', async () => {
   const npmTest = spawn(process.execPath, ['--input-type=module', '-e', npmTestCode]);
