@@ -17,7 +17,7 @@ jobs:
       options: --init --shm-size=2g
     timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
         with:
           fetch-depth: 0
       # The checkout belongs to another user than the one in the container.
