@@ -1,4 +1,4 @@
-// Finds the slow files and the failed tests in the JSON reports of Vitest and Playwright.
+// Finds the slow files, the time of each part and the failed tests in the JSON reports of Vitest and Playwright.
 
 /** @typedef {{ readonly file: string, readonly ms: number }} FileTime */
 /** @typedef {{ readonly testResults: readonly { readonly name: string, readonly status: string }[] }} VitestReport */
@@ -18,6 +18,32 @@ export function slowestFiles(times, count) {
     .sort(([, a], [, b]) => b - a)
     .slice(0, count)
     .map(([file, ms]) => `${(ms / 1000).toFixed(1).padStart(7)} s  ${file}`);
+}
+
+/**
+ * The most minutes that the files of each part should take together, on two cores. Two workers of Vitest and two of
+ * Playwright run at once, so the sum is much more than the time of the set.
+ */
+const budgets = {
+  quick: { 'unit tests': 7, 'browser tests': 2 },
+  long: { 'unit tests': 70, 'browser tests': 40, releases: 14 },
+};
+
+/**
+ * One line for each part of a set, with the sum of its times and its budget.
+ * @type {(times: readonly FileTime[], set: keyof typeof budgets) => readonly string[]}
+ */
+export function timesOfParts(times, set) {
+  return Object.entries(budgets[set]).map(([part, budget]) => {
+    const minutes = times.reduce((sum, { file, ms }) => sum + (partOf(file) === part ? ms : 0), 0) / 60_000;
+    return `${minutes.toFixed(1).padStart(7)} of ${budget} min  ${part}${minutes > budget ? ' (over budget)' : ''}`;
+  });
+}
+
+/** @type {(file: string) => string} */
+function partOf(file) {
+  if (/(?:^|[/\\])released[./\\]/.test(file)) return 'releases';
+  return file.endsWith('.spec.ts') ? 'browser tests' : 'unit tests';
 }
 
 /** @type {(report: Suite | null) => readonly FileTime[]} */

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { browserTimes, failedBrowserFilter, failedUnitFilter, slowestFiles } from './test-reports.mjs';
+import { browserTimes, failedBrowserFilter, failedUnitFilter, slowestFiles, timesOfParts } from './test-reports.mjs';
 
 const spec = (file, title, ok, duration) => ({ file, title, ok, tests: [{ results: [{ duration }] }] });
 const report = {
@@ -12,6 +12,22 @@ const report = {
 it('the slowest files are those with the largest sum of times', () => {
   const times = [{ file: 'unit.ts', ms: 3100 }, ...browserTimes(report)];
   expect(slowestFiles(times, 2)).toEqual(['    4.5 s  a.ts', '    3.1 s  unit.ts']);
+});
+
+it('each part has the sum of its files, and says if that is over its budget', () => {
+  const minutes = {
+    'src/a.test.ts': 1,
+    'test/b.long.test.tsx': 2,
+    'e2e/a.spec.ts': 500,
+    'e2e/released.spec.ts': 0.5,
+    'test/released/released.test.ts': 1,
+  };
+  const times = Object.entries(minutes).map(([file, each]) => ({ file, ms: each * 60_000 }));
+  expect(timesOfParts(times, 'long')).toEqual([
+    expect.stringMatching(/^ +3\.0 of \d+ min +unit tests$/),
+    expect.stringMatching(/^ +500\.0 of \d+ min +browser tests \(over budget\)$/),
+    expect.stringMatching(/^ +1\.5 of \d+ min +releases$/),
+  ]);
 });
 
 it('a filter selects only what has failed', () => {

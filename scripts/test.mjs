@@ -18,7 +18,7 @@ import { countPlaywright, countVitest } from './count-tests.mjs';
 import { ensureDependencies, projectRoot } from './dependencies.mjs';
 import { browserVariable, ensureBrowser } from './find-browser.mjs';
 import { runStage, stopStagesOnInterrupt } from './run-stage.mjs';
-import { browserTimes, failedBrowserFilter, failedUnitFilter, slowestFiles } from './test-reports.mjs';
+import { browserTimes, failedBrowserFilter, failedUnitFilter, slowestFiles, timesOfParts } from './test-reports.mjs';
 import { withoutPassedTests } from './without-passed-tests.mjs';
 
 /** @typedef {import('./count-tests.mjs').Count} Count */
@@ -90,6 +90,8 @@ async function runAll(browser) {
   const outcomes = stages.filter((stage) => stage !== null);
   const times = outcomes.flatMap(({ times = [] }) => times);
   if (times.length > 0) say(['the slowest files:', ...slowestFiles(times, listedFiles)].join('\n'));
+  // Machines differ, so a part that is over its budget fails nothing.
+  if (times.length > 0) say(['the sum of the files in each part:', ...timesOfParts(times, set)].join('\n'));
   const failures = outcomes
     .filter(({ failed }) => failed > 0)
     .map(({ name, failedFilter = [] }) => [name, failedFilter]);
