@@ -23,6 +23,7 @@ import { problemsOfLogs } from './logs';
 import { problemsOfMessages } from './messages';
 import { problemsOfRings } from './rings';
 import { expectWholeSentences, playerOver } from './sentences';
+import { storyText } from './story-text';
 
 const shipped = shippedScenarios().map(({ id, path }) => {
   const text = readFileSync(path, 'utf8');
@@ -116,8 +117,13 @@ describe.each(shipped)('the run of $id', ({ id, text, script, golden }) => {
     await expect(`${shown.join('\n')}\n`).toMatchFileSnapshot(golden);
   });
 
-  // The quick set has only the golden.
+  // The quick set has only the transcript.
   if (!isFullRun) return;
+
+  it('matches its golden story', async () => {
+    const story = storyText(playerOver(sourceOf(id, text), entry, performance));
+    await expect(story).toMatchFileSnapshot(join(dirname(golden), 'stories', `${id}.txt`));
+  });
 
   it('has sentences with all their values that can all be visited, and a summary with every note and alarm', () =>
     expectWholeSentences(playerOver(sourceOf(id, text), entry, performance)));

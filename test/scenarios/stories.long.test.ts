@@ -20,9 +20,9 @@ function storyOf(id: string, path: string): string {
 
 for (const { id, path, home } of shipped)
   describe(`the story of ${basename(home)}/${id}`, () => {
-    it('matches its golden, with and without the cache of worlds', async () => {
-      const story = storyOf(id, path);
+    // `shipped.test.ts` tells each run with the cache anyway, and compares that story with the same golden.
+    it('matches its golden without the cache of worlds', async () => {
+      const story = withoutWorldCache(() => storyOf(id, path));
       await expect(story).toMatchFileSnapshot(join(home, 'goldens', 'stories', `${id}.txt`));
-      expect(withoutWorldCache(() => storyOf(id, path))).toBe(story);
     });
   });
