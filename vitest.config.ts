@@ -67,6 +67,7 @@ export default defineConfig({
       `--import=${new URL('scripts/register-hooks.mjs', import.meta.url)}`,
       // Vitest would run a setup file again for each test file.
       `--import=${new URL('src/cli/provide-texts.ts', import.meta.url)}`,
+      `--import=${new URL('scripts/without-owner-stacks.mjs', import.meta.url)}`,
       '--enable-source-maps',
       // Every protocol makes V8 optimize the kernel again. With less inlining, that takes a fraction of the time.
       '--max-inlined-bytecode-size-cumulative=100',
