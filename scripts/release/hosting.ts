@@ -1,4 +1,4 @@
-// Calls `serve` and `site` as a script of a user would. Both need the built page.
+// Calls `serve` and `site` as a script of a user would. Both need the built page and the built command.
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
@@ -8,7 +8,7 @@ import type { Samples } from './samples';
 
 type Seen = Samples['hosting']['seen'];
 
-const command = ['--import', 'tsx', 'src/cli/main.ts'];
+const command = ['lib/ensemble.js'];
 const calls = ['serve --port 0', 'serve --class --host 127.0.0.1 --port 0', 'site FOLDER'];
 
 /** The files that the configuration of a web server can name. */
