@@ -1,4 +1,3 @@
-import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import {
   checkedInBrowser,
@@ -27,12 +26,6 @@ describe('Node or the browser checks', () => {
       ),
     );
     expect(unchecked).toEqual([]);
-  });
-
-  it('every file with samples', () => {
-    const known = [...dividedFiles, 'calls', 'scenario-links', 'release'].map((file) => `${file}.json`);
-    const files = releases().flatMap(({ folder }) => readdirSync(folder).filter((name) => name.endsWith('.json')));
-    expect(files.filter((file) => !known.includes(file))).toEqual([]);
   });
 });
 

@@ -14,6 +14,7 @@ import { CoursePage } from '../../src/features/course/ui/course-page';
 import { fakeDatabase } from '../../src/features/course/ui/files/database-fixture';
 import { tabFiles } from '../../src/features/course/ui/files/tab-files';
 import { TalkingContext } from '../../src/features/course/ui/lesson-view';
+import { PractiseContext } from '../../src/features/course/ui/use-course';
 import { lectureOf, performSource } from '../../src/features/lecture/model/open-lecture';
 import { beginLecture } from '../../src/features/lecture/ui/lecture-actions';
 import { LectureEditor } from '../../src/features/lecture/ui/lecture-editor';
@@ -47,7 +48,9 @@ export async function courseScreen({ kind, link, stored, file }, folder) {
       <CoursePage course={course}>
         <TalkingContext value={{ wasOnAir: () => false }}>
           <DeskContext value={desk}>
-            <Screen {...route} />
+            <PractiseContext value={() => undefined}>
+              <Screen {...route} />
+            </PractiseContext>
           </DeskContext>
         </TalkingContext>
       </CoursePage>

@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { checkedInNode } from '../../scripts/release/checked-fields';
+import { checkedInNode, dividedFiles } from '../../scripts/release/checked-fields';
 import { contentsOf } from '../../scripts/release/course-contents';
 import { contentsOfHtml } from '../../scripts/release/html-files';
 import { courseIn, idsIn, jsonIn, outcomeOf, scoresIn, shapeOf } from '../../scripts/release/outputs';
@@ -66,6 +66,12 @@ function once(input, read) {
 describe.each(releases())('what $name has made', (release) => {
   const withBytes = (arg) =>
     arg?.startsWith('files/') ? [arg, readFileSync(join(release.folder, arg), 'base64')] : arg;
+
+  it('is in files that Node or the browser checks', () => {
+    const checked = [...dividedFiles, 'calls', 'scenario-links', 'release'].map((file) => `${file}.json`);
+    const files = readdirSync(release.folder).filter((name) => name.endsWith('.json'));
+    expect(lacking(files, checked)).toEqual([]);
+  });
 
   /** Checks each field that `checked-fields.ts` leaves to Node. One that has no check here fails. */
   function eachSample(file, title, checksOfFields) {
