@@ -43,6 +43,8 @@ export interface PrintedStageProps {
   readonly title: string;
   /** Writes the claim and its reason above the stage. */
   readonly hasClaim?: boolean;
+  /** Whether it is a frame of an animation. */
+  readonly isMoving?: boolean;
   /** The scene whose sentence the page shows, which can be older than that of the step. */
   readonly headline?: Scene | null;
   readonly hasClient?: boolean | undefined;
@@ -73,6 +75,7 @@ export function PrintedStage({
   now,
   title,
   hasClaim = false,
+  isMoving = false,
   headline,
   hasClient = false,
   measures = projector,
@@ -89,9 +92,9 @@ export function PrintedStage({
   const { large: all, crowd, heartbeats, losses } = flightsIn(sky, now);
   const scene = headline ?? at(run.telling.scenes, sceneAt(run, step));
   const cause = usePlacedCause(scene?.claim.cause, { world, row, places, sizes, story, trace, measures: below });
-  // On paper, a message that sinks behind its card would stay half hidden.
-  const flying = all.filter((flight) => now <= flight.at);
-  const large = hasClaim ? all : clearOfCause(flying, cause, now, sizes.message);
+  // In a still picture, a message that sinks behind its card would stay half hidden.
+  const flying = isMoving ? all : all.filter((flight) => now <= flight.at);
+  const large = hasClaim ? flying : clearOfCause(flying, cause, now, sizes.message);
   const slots = slotsIn(sky);
   const held = heldIn(sky);
   const { width, margin } = measures;

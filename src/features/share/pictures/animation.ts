@@ -23,7 +23,7 @@ export async function animate(
   work: Work,
 ): Promise<Animation> {
   const plan = planFrames(part.run, part.trace, range, speed);
-  const paint = stagePainter(part, look, tools.easel);
+  const paint = stagePainter({ ...part, isMoving: true }, look, tools.easel);
   const raster = rasterOf(tools.document, 1);
   const colours = gifColours(variablesOf(look.theme, tools.easel.storyStyles));
   let writer: GifWriter | null = null;

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { createTranslator } from '../../../engine/i18n/translator';
 import { instant } from '../../../engine/kernel/ids';
+import { toArray } from '../../../engine/kernel/vector';
 import { endOf } from '../../../engine/runs/timeline';
 import { playerOf } from '../../../state/player/player-fixture';
 import { easel, handoutInput } from './picture-fixture';
@@ -27,6 +28,12 @@ describe('a picture of the stage', () => {
     const svg = stagePainter(part, look, easel)(end);
     expect(svg).toMatch(/>Client<.*>(Last outage|Outage):</s);
     expect(svg).not.toContain('>Write<');
+  });
+
+  test('has a message that has just arrived only in an animation, where it sinks behind its card', () => {
+    const vote = toArray(part.run.telling.flights).find(({ changed, tokens }) => changed && tokens[0]?.form === 'vote');
+    const votesIn = (stage) => stagePainter(stage, look, easel)(instant(vote.at + 1)).match(/>S\d</g).length;
+    expect(votesIn({ ...part, isMoving: true })).toBeGreaterThan(votesIn(part));
   });
 
   test('needs no other files or style sheets, in each theme', () => {
