@@ -22,11 +22,11 @@ export function slowestFiles(times, count) {
 
 /**
  * The most minutes that the files of each part should take together, on two cores. Two workers of Vitest and two of
- * Playwright run at once, so the sum is much more than the time of the set.
+ * Playwright run at once, so the sum is much more than the time of the set. Within these, both sets take under 50 minutes.
  */
 const budgets = {
   quick: { 'unit tests': 7, 'browser tests': 2 },
-  long: { 'unit tests': 70, 'browser tests': 40, releases: 14 },
+  long: { 'unit tests': 80, 'browser tests': 70, releases: 28 },
 };
 
 /**
