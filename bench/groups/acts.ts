@@ -1,4 +1,3 @@
-import { join } from 'node:path';
 import { entries } from '../../src/cli/entries';
 import type { ProtocolEntry } from '../../src/engine/contract/entry';
 import { linkOf } from '../../src/engine/sharing/link';
@@ -6,9 +5,10 @@ import { savedRunOf } from '../../src/engine/sharing/save-run';
 import { type ButtonId, pressButton } from '../../src/state/player/acts/buttons';
 import { liveCluster } from '../../src/state/player/live/live-fixture';
 import { atMost, detail, type Figure } from '../figures';
+import { withBothVersions } from '../page/both-versions';
 import { delayOfKey } from '../page/key-delay';
 import { atRest } from '../page/rest';
-import { closePage, type Pages, withBrowser } from '../page/served';
+import { closePage, type Pages } from '../page/served';
 import { median } from '../statistics';
 import type { Bench } from './context';
 
@@ -31,14 +31,8 @@ const goals = { first: 1, second: 1 };
 type Delays = Readonly<Record<keyof typeof goals, number>>;
 
 /** Measures the time from "Kill the leader" to the picture of the dead server, for the first two kills of a visit. */
-export async function actFigures(bench: Bench): Promise<readonly Figure[]> {
-  const { root, against } = bench;
-  return withBrowser(root, await bench.page(), (own) =>
-    against === undefined
-      ? figuresOf(bench, own)
-      : withBrowser(root, join(against, 'dist'), (other) => figuresOf(bench, own, other)),
-  );
-}
+export const actFigures = (bench: Bench): Promise<readonly Figure[]> =>
+  withBothVersions(bench, (own, other) => figuresOf(bench, own, other));
 
 async function figuresOf(bench: Bench, own: Pages, other?: Pages): Promise<readonly Figure[]> {
   const figures: Figure[] = [];

@@ -1,9 +1,9 @@
-import { join } from 'node:path';
 import { entries } from '../../src/cli/entries';
 import { atLeast, detail, type Figure } from '../figures';
+import { withBothVersions } from '../page/both-versions';
 import { type FrameTimes, measureFrames } from '../page/frame-meter';
 import { atRest } from '../page/rest';
-import { closePage, type Pages, withBrowser } from '../page/served';
+import { closePage, type Pages } from '../page/served';
 import { stepNumber } from '../page/stage';
 import { median } from '../statistics';
 import { linksTo } from '../traffic';
@@ -20,14 +20,8 @@ interface Scene {
 }
 
 /** Measures the frame rate while messages fly and entries land, in clusters where all of them are SVG elements. */
-export async function stageFigures(bench: Bench): Promise<readonly Figure[]> {
-  const { root, against } = bench;
-  return withBrowser(root, await bench.page(), (own) =>
-    against === undefined
-      ? figuresOf(bench, own)
-      : withBrowser(root, join(against, 'dist'), (other) => figuresOf(bench, own, other)),
-  );
-}
+export const stageFigures = (bench: Bench): Promise<readonly Figure[]> =>
+  withBothVersions(bench, (own, other) => figuresOf(bench, own, other));
 
 async function figuresOf(bench: Bench, own: Pages, other?: Pages): Promise<readonly Figure[]> {
   const figures: Figure[] = [];
