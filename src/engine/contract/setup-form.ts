@@ -42,6 +42,8 @@ export type FormField = {
   | { readonly kind: 'numbers'; readonly limits: NumberLimits }
   /** A range of time such as `1ms..5ms`. */
   | { readonly kind: 'range' }
+  /** A share such as `10%`. */
+  | { readonly kind: 'share' }
   | TimeShape
   | { readonly kind: 'choice'; readonly choices: readonly Choice[] }
   /** A switch for a rule. `source` says where the rule comes from. */

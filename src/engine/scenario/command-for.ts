@@ -6,7 +6,8 @@ import { findInFlight } from '../kernel/intervene';
 import type { ProtocolTypes } from '../kernel/protocol';
 import type { Trace } from '../kernel/trace';
 import { nameIn } from '../kernel/world';
-import { writeDuration, writeFactor, writeRange, writeShare } from './quantities';
+import { writeShare } from '../text/share';
+import { writeDuration, writeFactor, writeRange } from './quantities';
 import { matching } from './resolve';
 import { asTyped } from './tokens';
 

@@ -1,17 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { duration } from '../kernel/ids';
-import {
-  longestSpan,
-  readDuration,
-  readFactor,
-  readRange,
-  readShare,
-  writeDuration,
-  writeFactor,
-  writeRange,
-  writeShare,
-} from './quantities';
+import { readShare, writeShare } from '../text/share';
+import { longestSpan, readDuration, readFactor, readRange, writeDuration, writeFactor, writeRange } from './quantities';
 
 describe('durations', () => {
   it.each([

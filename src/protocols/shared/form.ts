@@ -48,6 +48,7 @@ export const chanceGroup = ({ seed, latency, disk }: Timing & { readonly seed: n
     numberField(['seed'], { label: 'builder.seed', hint: null }, { from: 0, to: 2 ** 32 - 1, initial: seed }),
     rangeField(['timing', 'latency'], 'builder.latency', latency),
     rangeField(['timing', 'disk'], 'builder.disk', disk),
+    { kind: 'share', path: ['timing', 'loss'], label: 'builder.loss', hint: null, initial: '0%' },
   ],
 });
 
