@@ -52,5 +52,9 @@ async function load(page: PageStore, choice: RunChoice): Promise<() => void> {
   const { kind, id } = choice;
   const [{ loadRun }, { openLink }] = await Promise.all([import('./load-run'), import('../state/page/open-link')]);
   const workshop: Workshop = await loadRun(page, id);
-  return () => (kind === 'variant' ? playAlone(page, id, workshop) : openLink(page, { kind: 'run', id }, workshop));
+  if (kind === 'variant') {
+    const { chooseVariant } = await import('../state/page/resize');
+    return () => chooseVariant(page, id, workshop);
+  }
+  return () => (kind === 'healthy' ? playAlone(page, id, workshop) : openLink(page, { kind: 'run', id }, workshop));
 }

@@ -49,7 +49,11 @@ it('stays between 3 and 9, and leads there from other sizes', () => {
 });
 
 it('is offered by every protocol but the sagas', () => {
-  expect(entries.filter(({ sizing }) => !sizing).map(({ protocol }) => protocol.id)).toEqual(['saga', 'tcc', 'outbox']);
+  expect(entries.filter(({ sizing }) => !sizing.sizeOf).map(({ protocol }) => protocol.id)).toEqual([
+    'saga',
+    'tcc',
+    'outbox',
+  ]);
 });
 
 it.each(scenarios)('gives $id a healthy cluster of every size, in the same variant', (old) => {

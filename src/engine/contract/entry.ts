@@ -18,7 +18,7 @@ export interface ProtocolEntry<P extends ProtocolTypes = ProtocolTypes> {
   readonly portrait: Portrait<P>;
   readonly story: Story<P>;
   readonly dialect: Dialect<P>;
-  /** Without it, the page has no − and + for the size of the cluster. */
+  /** Without it, the page can change neither the size of the cluster nor its network. */
   readonly sizing?: Sizing<P>;
   /** What a scenario can write instead of the id, such as the name of its tab. */
   readonly aliases?: readonly string[];

@@ -1,11 +1,14 @@
 import type { ProtocolTypes } from '../kernel/protocol';
 import type { Setup } from '../kernel/world';
+import type { TimeSettings } from './time-settings';
 
-/** What the menu Cluster can change about a cluster of a protocol. */
+/** What the menu Cluster and the view Network can change about a cluster of a protocol. */
 export interface Sizing<P extends ProtocolTypes> {
-  sizeOf(setup: Setup<P>): ClusterSize;
+  /** Without it, the cluster has only one size. */
+  sizeOf?(setup: Setup<P>): ClusterSize;
   /** What another size takes over from a setup, as `Dialect.writeSetup` has written it. */
   resized(written: Readonly<Record<string, unknown>>): Resized;
+  readonly times: TimeSettings<P>;
   readonly nonVoters?: NonVoters<P>;
   readonly switches?: readonly VariantSwitch<P>[];
 }
@@ -36,7 +39,7 @@ export interface ClusterSize {
 }
 
 export interface Resized {
-  /** The variant and the other roles, but no switch, no non-voters, and nothing that depends on the size or can keep a cluster from working. */
+  /** The variant and the other roles, but no switch, no time, no non-voters, and nothing that depends on the size or can keep a cluster from working. */
   readonly fields: { readonly config?: object; readonly [key: string]: unknown };
   /** The processes that start once the others are at rest. */
   readonly joiners?: readonly string[];

@@ -1,2 +1,2 @@
-/** The id of a scenario that the menu Cluster has made. */
+/** The id of a scenario that the menu Cluster or the view Network has made. */
 export const resizedId = 'resized-cluster';

@@ -4,6 +4,7 @@ import { crashTableOf } from './explain/crash-points';
 import { dialectOf } from './explain/dialect';
 import { faults } from './explain/faults';
 import { portrait } from './explain/portrait';
+import { sizing } from './explain/sizing';
 import { story } from './explain/story';
 import { protocols } from './model/protocol';
 import type { Pattern } from './model/state';
@@ -16,6 +17,7 @@ export const entries = Object.values(protocols).map((protocol) => {
     portrait,
     story: withFaults(story, dialect, faults),
     dialect,
+    sizing,
     crashPoints: crashTableOf(protocol.id as Pattern),
     annotator: async () => (await import('./explain/annotator')).annotator,
   });

@@ -1,13 +1,35 @@
-import { type ClusterChange, resizedCluster } from '../../engine/runs/resized-cluster';
+import type { Cluster } from '../../engine/runs/before-joins';
+import { carriedNetwork, isDefaultNetwork, networkOf } from '../../engine/runs/network';
+import { type ClusterChange, clusterOf, resizedCluster } from '../../engine/runs/resized-cluster';
 import { currentTrace } from '../../engine/runs/selectors';
+import type { Workshop } from './compare/second-run';
 import type { PageStore } from './contract';
 import { playFromStart } from './open-and-play';
+import { playAlone } from './open-tab';
 
 /** Plays a healthy cluster like that of the run, with this change. It is a new run, so Back returns to the old one. */
-export function resize(page: PageStore, change: ClusterChange): void {
+export const resize = (page: PageStore, change: ClusterChange): void => playChanged(page, firstOf(page), change);
+
+/** Plays the shipped run of a variant, or a cluster like it if the user has set a network. */
+export function chooseVariant(page: PageStore, id: string, workshop: Workshop): void {
+  const { scenarios, entries } = workshop.registry;
+  const [old, oldId] = [firstOf(page), page.getState().first.getState().scenario.id];
+  const source = scenarios.find((each) => each.id === id);
+  const isShipped = scenarios.some((each) => each.id === oldId);
+  if (source === undefined || isShipped || isDefaultNetwork(old.entry, networkOf(old)))
+    return playAlone(page, id, workshop);
+  const variant = clusterOf(source, entries);
+  playChanged(page, variant, { network: carriedNetwork(old, variant.entry) });
+}
+
+function firstOf(page: PageStore): Cluster {
+  const run = page.getState().first.getState();
+  return { entry: run.entry, setup: currentTrace(run).setup };
+}
+
+function playChanged(page: PageStore, cluster: Cluster, change: ClusterChange): void {
   page.getState().moveOn((first) => {
-    const run = first.getState();
-    playFromStart(first, resizedCluster({ entry: run.entry, setup: currentTrace(run).setup }, change));
+    playFromStart(first, resizedCluster(cluster, change));
     return {};
   });
 }

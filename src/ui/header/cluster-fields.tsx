@@ -54,7 +54,7 @@ function SizingRows({ close }: { close(): void }): JSX.Element | null {
   const setup = usePlayer((state) => currentTrace(state).setup);
   const sizing = usePlayer(({ entry }) => entry.sizing);
   const { kind } = useStoryMeasures();
-  if (sizing === undefined) return null;
+  if (sizing?.sizeOf === undefined) return null;
   const { nonVoters, switches } = sizing;
   const start = (change: ClusterChange): void => void open(page, { kind: 'cluster', change });
   const choose = (change: ClusterChange): void => {

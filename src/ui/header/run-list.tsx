@@ -55,7 +55,7 @@ function ShippedRuns({ tab, close }: { readonly tab: ProtocolTab; close(): void 
       data-testid={`${variants.some((each) => each.id === id) ? 'run' : 'choose'}-${id}`}
       onClick={() => {
         close();
-        void open(page, { kind: id === tab.healthyRun ? 'variant' : 'question', id });
+        void open(page, { kind: id === tab.healthyRun ? 'healthy' : 'question', id });
       }}
     >
       {title} {remark && <small>{remark}</small>}

@@ -10,7 +10,8 @@ import { useRun } from '../../state/player/use-player';
 export type RunChoice =
   | { readonly kind: 'tab'; readonly tab: ProtocolTab }
   | { readonly kind: 'cluster'; readonly change: ClusterChange }
-  | { readonly kind: 'variant' | 'question'; readonly id: string };
+  /** A `variant` keeps the network that the user has set. */
+  | { readonly kind: 'healthy' | 'variant' | 'question'; readonly id: string };
 
 /** What the header can open. Only the app knows the packages. */
 export interface RunLibrary {

@@ -1,6 +1,8 @@
 import type { Sizing } from '../../../engine/contract/sizing';
 import { pickFields } from '../../shared/pick-fields';
+import { timeRows } from '../../shared/time-rows';
 import type { AtomicCommit } from '../model/state';
+import { settings } from './dialect/setup-reader';
 
 export const sizing: Sizing<AtomicCommit> = {
   sizeOf: ({ config }) => ({ of: 'participants', count: config.participants.length }),
@@ -8,4 +10,5 @@ export const sizing: Sizing<AtomicCommit> = {
     fields: { config: pickFields(config, ['variant', 'cooperation']) },
     request: 'C transfer 10 from P1',
   }),
+  times: { rows: timeRows(settings) },
 };

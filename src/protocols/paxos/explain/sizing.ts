@@ -1,20 +1,32 @@
 import type { Resized, Sizing } from '../../../engine/contract/sizing';
 import { pickFields } from '../../shared/pick-fields';
+import { timeRows } from '../../shared/time-rows';
 import type { PaxosCommit } from '../model/commit/state';
 import type { FastPaxos } from '../model/fast/state';
 import type { MultiPaxos } from '../model/multi/state';
 import type { Paxos } from '../model/state';
+import { timeout } from './dialect/setup-reader';
+import { settings as multiSettings } from './multi/setup';
 
-export const basicSizing: Sizing<Paxos> = sizingOf(['told', 'ahead', 'main']);
-export const fastSizing: Sizing<FastPaxos> = sizingOf(['fast', 'recovery']);
-export const multiSizing: Sizing<MultiPaxos> = sizingOf(['prepares'], 'leader');
+const rows = timeRows({ timeout });
+
+export const basicSizing: Sizing<Paxos> = { ...sizingOf(['told', 'ahead', 'main']), times: { rows } };
+export const fastSizing: Sizing<FastPaxos> = { ...sizingOf(['fast', 'recovery']), times: { rows } };
+export const multiSizing: Sizing<MultiPaxos> = {
+  ...sizingOf(['prepares'], 'leader'),
+  times: { rows: timeRows(multiSettings) },
+};
 
 export const commitSizing: Sizing<PaxosCommit> = {
   sizeOf: ({ config }) => ({ of: 'acceptors', count: config.acceptors.length }),
   resized: (written) => ({ fields: keptFields(written, ['voteTo', 'direct']), request: 'P1 transfer 10' }),
+  times: { rows },
 };
 
-function sizingOf<P extends Paxos | FastPaxos | MultiPaxos>(settings: readonly string[], proposer?: string): Sizing<P> {
+function sizingOf<P extends Paxos | FastPaxos | MultiPaxos>(
+  settings: readonly string[],
+  proposer?: string,
+): Omit<Sizing<P>, 'times'> {
   return {
     sizeOf: ({ config, processes }) => ({
       of: processes.some(({ kind }) => kind === 'server') ? 'servers' : 'acceptors',

@@ -1,6 +1,8 @@
 import type { Sizing } from '../../../engine/contract/sizing';
 import { pickFields } from '../../shared/pick-fields';
+import { timeRows } from '../../shared/time-rows';
 import type { Raft } from '../model/state';
+import { settings } from './dialect/setup-reader';
 
 export const sizing: Sizing<Raft> = {
   sizeOf: ({ config }) => ({ of: 'servers', count: config.members.voters.length }),
@@ -13,4 +15,8 @@ export const sizing: Sizing<Raft> = {
     fields: { config: pickFields(config, ['reads', 'backOff']) },
     request: 'leader set x 1',
   }),
+  times: {
+    rows: timeRows(settings),
+    diskSwitch: { key: 'heartbeatsWait', isOn: ({ config }) => config.heartbeatsWait },
+  },
 };

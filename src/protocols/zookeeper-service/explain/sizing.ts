@@ -1,6 +1,8 @@
 import type { Sizing } from '../../../engine/contract/sizing';
 import { isRecord } from '../../shared/fields';
 import { pickFields } from '../../shared/pick-fields';
+import { timeRows } from '../../shared/time-rows';
+import { settings } from '../../zookeeper/explain/dialect/setup-reader';
 import { defaultFeatures, type Service } from '../model/state';
 
 /** The clients keep their names, but can connect to any server. Those that have joined later do so again. */
@@ -21,4 +23,5 @@ export const sizing: Sizing<Service> = {
       request: `${writer} create /hello "world"`,
     };
   },
+  times: { rows: timeRows(settings), areGenerous: true },
 };

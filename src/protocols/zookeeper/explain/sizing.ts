@@ -1,6 +1,8 @@
 import type { Sizing } from '../../../engine/contract/sizing';
 import { pickFields } from '../../shared/pick-fields';
+import { timeRows } from '../../shared/time-rows';
 import type { ZooKeeper } from '../model/state';
+import { settings } from './dialect/setup-reader';
 
 export const sizing: Sizing<ZooKeeper> = {
   sizeOf: ({ config }) => ({ of: 'servers', count: config.voters.length }),
@@ -18,4 +20,5 @@ export const sizing: Sizing<ZooKeeper> = {
     fields: { config: pickFields(config, ['syncRule']) },
     request: 'S1 create /hello "world"',
   }),
+  times: { rows: timeRows(settings), areGenerous: true },
 };

@@ -1,0 +1,43 @@
+import type { ProtocolEntry } from '../contract/entry';
+import { assert } from '../kernel/assert';
+import { instant } from '../kernel/ids';
+import { runLimits } from '../kernel/limits';
+import { begin, extend } from '../kernel/run';
+import { execute } from '../scenario/execute';
+import { readParts } from '../scenario/script';
+import type { AnyTrace } from './any-trace';
+import type { ScenarioSource } from './registry';
+
+/** A healthy cluster comes to rest in far fewer steps, even if it loses messages. */
+const mostSteps = ({ setup }: AnyTrace): number => 200 + 20 * setup.processes.length ** 2;
+
+/**
+ * Cuts a scenario of acts and `run settled` before the first command that is refused or does not come to rest soon. Such a
+ * command could take seconds and then fail. The page plays on from the last line, so the user sees what goes wrong.
+ */
+export function playablePart({ id, parts }: ScenarioSource, entry: ProtocolEntry): ScenarioSource {
+  const read = readParts({ file: id, parts }, [entry]);
+  assert(read.ok, 'a new cluster has a valid setup');
+  let trace: AnyTrace | null = begin(entry.protocol, read.script.setup);
+  let [lines, acts] = [0, 0];
+  for (const command of read.script.commands) {
+    if (command.verb === 'run') trace = settled(trace, entry);
+    else {
+      const done: ReturnType<typeof execute> = execute(trace, command, entry);
+      trace = done.outcome.type === 'done' ? done.trace : null;
+    }
+    if (trace === null) break;
+    lines += 1;
+    if (command.verb !== 'run') acts += 1;
+  }
+  const { opens: _, ...others } = parts.fields;
+  const fields = acts === 0 ? others : { ...parts.fields, opens: String(acts) };
+  return { id, parts: { ...parts, fields, lines: parts.lines.slice(0, lines) } };
+}
+
+function settled(start: AnyTrace, { dialect }: ProtocolEntry): AnyTrace | null {
+  const [most, until] = [start.steps.length + mostSteps(start), instant(start.head.world.now + runLimits.patience)];
+  let trace: AnyTrace | null = start;
+  while (trace !== null && !dialect.isSettled(trace)) trace = trace.steps.length < most ? extend(trace, until) : null;
+  return trace;
+}

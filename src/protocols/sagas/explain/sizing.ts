@@ -1,0 +1,10 @@
+import type { Sizing } from '../../../engine/contract/sizing';
+import { timeRows } from '../../shared/time-rows';
+import type { Shop } from '../model/state';
+import { settings } from './setup';
+
+/** A shop always has its three services. */
+export const sizing: Sizing<Shop> = {
+  resized: () => ({ fields: {}, request: 'O order 2' }),
+  times: { rows: timeRows(settings) },
+};
