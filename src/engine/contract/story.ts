@@ -12,6 +12,7 @@ import type { LastRequest } from './last-request';
 import type { LogProgress } from './log-progress';
 import type { Receipts } from './receipt';
 import type { Ring } from './ring';
+import type { Timeouts } from './timeouts';
 import type { TokenForm } from './token-form';
 import type { VerbForm } from './verb-form';
 
@@ -28,6 +29,7 @@ export interface Story<P extends ProtocolTypes> {
   electionPart?(claim: Claim): ElectionPart | null;
   /** Who cannot go on until something is repaired. */
   waiting?(past: Past<P>): Waiting | null;
+  readonly timeouts?: Timeouts<P>;
   /** Return the same object while nothing changes, because the page calls this for every process and step. */
   place(process: Process<P>, world: World<P>): Place;
   /** Whom this process takes for its leader, coordinator or server, rightly or not. The page draws a wire between the two. */
@@ -136,6 +138,8 @@ export interface Claim<Kind extends string = string> {
   /** Why one vote or log beats another, row by row. */
   readonly contest: Contest | null;
   readonly cause?: Cause | undefined;
+  /** Its reason is the cause of a timeout, so no key sentence may hide it. */
+  readonly namesCause?: true;
   /** Whether it teaches the point of a run. */
   readonly isKey: boolean;
   /** Explains the terms in this claim. A handout lists them. */

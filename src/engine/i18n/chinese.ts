@@ -9,6 +9,7 @@ import refused from './zh-CN/refused.json' with { type: 'json' };
 import scenario from './zh-CN/scenario.json' with { type: 'json' };
 import stops from './zh-CN/stops.json' with { type: 'json' };
 import story from './zh-CN/story.json' with { type: 'json' };
+import timeouts from './zh-CN/timeouts.json' with { type: 'json' };
 
 /** The Simplified Chinese texts for the stage and for acts. */
 export const chinese: Catalogue = {
@@ -22,4 +23,5 @@ export const chinese: Catalogue = {
   refused,
   scenario,
   stops,
+  timeouts,
 };

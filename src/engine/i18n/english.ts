@@ -8,6 +8,7 @@ import refused from './en/refused.json' with { type: 'json' };
 import scenario from './en/scenario.json' with { type: 'json' };
 import stops from './en/stops.json' with { type: 'json' };
 import story from './en/story.json' with { type: 'json' };
+import timeouts from './en/timeouts.json' with { type: 'json' };
 import type { Catalogue } from './translator';
 
 /** The English texts for the stage and for acts. */
@@ -22,4 +23,5 @@ export const english: Catalogue = {
   refused,
   scenario,
   stops,
+  timeouts,
 };

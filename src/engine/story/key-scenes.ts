@@ -4,6 +4,7 @@ import { isShipped } from '../kernel/code';
 import type { ProtocolTypes } from '../kernel/protocol';
 import type { Setup } from '../kernel/world';
 import type { Scene } from './telling';
+import { timeoutKind } from './timeout-claims';
 
 /** What the page says while a run plays, up to the next key scene. Its claim has one line, unless it must stay whole. */
 export interface KeyScene extends Scene {
@@ -44,6 +45,8 @@ export function keyScenes(scenes: Iterable<Scene>, table: KeySentences): readonl
       covered: [],
       isOutcome: covering?.isOutcome === true,
       isBrief: row?.isBrief === true && claim.tone === 'plain',
+      // It can stand for any number of failed rounds.
+      ...(claim.kind === timeoutKind && { isRushed: true }),
     });
   }
   return keys;
@@ -57,11 +60,12 @@ const isUsual = ({ tone, says, because }: Claim): boolean => tone === 'plain' &&
 
 const isCovered = (claim: Claim, key: Claim, { covers = [], isRelated, coversUnusual }: KeySentence): boolean =>
   covers.includes(claim.kind) &&
+  !claim.namesCause &&
   (isUsual(claim) || (claim.tone === 'plain' && coversUnusual?.(key, claim) === true)) &&
   (isRelated?.(key, claim) ?? true);
 
 function oneLine(claim: Claim, { says, saysUnusual }: KeySentence): StorySentence | null {
-  if (claim.tone === 'broken') return null;
+  if (claim.tone === 'broken' || claim.namesCause) return null;
   if (!isUsual(claim)) return saysUnusual?.(claim) ?? null;
   return says === undefined ? claim.says : says(claim);
 }

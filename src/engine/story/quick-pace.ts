@@ -1,3 +1,4 @@
+import { firstIndex } from '../kernel/first-index';
 import type { Instant } from '../kernel/ids';
 import { lowerBound, slice } from '../kernel/vector';
 import { type Busy, busyIn, overlaps } from './busy-times';
@@ -6,7 +7,15 @@ import { type KeyScene, restingScene } from './key-scenes';
 import { type Interval, idleAbove, type Leg, legsOfScene, roundsOf } from './pacing';
 import type { PacedReading, ReadingTime } from './reading';
 import type { Telling } from './telling';
-import { lengthened, lengthenedInMotion, rushed, shortened, type TimedLeg, withTimeForVotes } from './timed-legs';
+import {
+  lengthened,
+  lengthenedInMotion,
+  rushed,
+  shortened,
+  type TimedLeg,
+  withShortPauses,
+  withTimeForVotes,
+} from './timed-legs';
 
 /** The seconds of a message with a usual latency. */
 export const flightSeconds = 0.9;
@@ -18,6 +27,8 @@ const shortestEnd = 0.9;
 const longestRush = 4;
 /** The most seconds for a short gap between messages, such as a disk write. */
 const gapSeconds = 0.4;
+/** Under loss or with slow disks, one sentence can have dozens of such gaps. */
+const longestPauses = 8;
 /** A wait without heartbeats gets this share of the time that it has when every step is explained. */
 const waitShare = 0.5;
 
@@ -41,11 +52,14 @@ export function quickPace(run: QuickRun, timeOf: ReadingTime): PacedReading {
   const { telling, keys, changes = [], start = 0, opensInMotion = false, end, usual } = run;
   const rounds = roundsOf(slice(telling.pulses), usual);
   const busy = busyIn(telling, usual);
-  const gaps = keys.map((key, i) => gapsIn({ from: key.at, to: keys[i + 1]?.at ?? end }, telling));
+  const gaps = keys.map((key, i) => gapsIn({ from: key.at, to: keys[i + 1]?.at ?? end }, telling, busy));
   const toRead = (key: KeyScene): number => Math.max(shortestSentence, timeOf(key));
   const hurried = keys.map((key, i) => {
     const own = legsOfScene(gaps[i] ?? [], rounds, usual).flat();
-    const all = own.filter(({ from, to }) => to > from).map((leg) => timed(leg, busy, usual));
+    const all = withShortPauses(
+      own.filter(({ from, to }) => to > from).map((leg) => timed(leg, busy, usual)),
+      longestPauses,
+    );
     return key.isBrief ? shortened(all, toRead(key)) : all;
   });
   const spaced = withTimeForVotes(hurried, changes);
@@ -78,16 +92,21 @@ function timed(leg: Leg, busy: Busy, usual: number): TimedLeg {
   return { ...leg, seconds: Math.max(least, Math.min(flying, gapSeconds)), isStill: leg.kind !== 'round' };
 }
 
-/** Splits a time at the steps that can change the page. */
-function gapsIn({ from, to }: Interval, { beats }: Telling): readonly Interval[] {
+/**
+ * Splits a time at the steps that can change the page, and where messages begin to fly. A heartbeat with news leaves at no such step,
+ * and the whole wait before it would pass at the speed of a message.
+ */
+function gapsIn({ from, to }: Interval, { beats }: Telling, { withAny }: Busy): readonly Interval[] {
   const first = lowerBound(beats, (beat) => beat > from);
-  const ends = [
-    ...slice(
-      beats,
-      first,
-      lowerBound(beats, (beat) => beat >= to),
-    ),
-    to,
-  ];
+  const steps = slice(
+    beats,
+    first,
+    lowerBound(beats, (beat) => beat >= to),
+  );
+  const starts = withAny.slice(
+    firstIndex(withAny, (time) => time.from > from),
+    firstIndex(withAny, (time) => time.from >= to),
+  );
+  const ends = [...new Set([...steps, ...starts.map((time) => time.from), to])].sort((a, b) => a - b);
   return ends.map((end, i) => ({ from: ends[i - 1] ?? from, to: end }));
 }

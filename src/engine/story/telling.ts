@@ -18,7 +18,9 @@ import { at, emptyVector, last, lowerBound, push, slice, take, type Vector } fro
 import { isRunning, processOf, type World } from '../kernel/world';
 import { cachedStep } from '../kernel/world-cache';
 import { choiceClaim } from './choice-claim';
+import { latestTimeout } from './failed-rounds';
 import { type Speech, silence, speak } from './speech';
+import { type Fold, withTimeoutCause } from './timeout-claims';
 import { tellWaiting, type WaitStatus } from './waiting';
 
 /** What the page tells about a run: its sentences, and what the time line shows for each process. */
@@ -82,6 +84,7 @@ interface Draft<P extends ProtocolTypes> {
   readonly telling: { -readonly [Part in keyof Telling]: Telling[Part] };
   speech: Speech;
   wait: WaitStatus;
+  fold: Fold;
   tallies: string;
   places: readonly (Place | undefined)[];
 }
@@ -148,6 +151,7 @@ function firstDraft<P extends ProtocolTypes>(trace: Trace<P>, story: Story<P>): 
     },
     speech: silence,
     wait: 'none',
+    fold: null,
     tallies: '',
     places: [],
   };
@@ -169,6 +173,7 @@ function addStep<P extends ProtocolTypes>(
   const isQuiet = !isAfterAct && !isEventful(step, draft.world, story) && !findsLeader(draft, step, world, story);
   const flown = flightOf(step, draft.world, story);
   const isPulse = flown?.tokens.length === 0 && followsTimer(trace, step, 2);
+  const before = draft.world;
   draft.index = step.index;
   draft.world = world;
   if (isPulse) telling.pulses = push(telling.pulses, flown);
@@ -177,7 +182,7 @@ function addStep<P extends ProtocolTypes>(
   if (isQuiet) return addWaiting(draft, past, story);
   // The wait has replaced the last sentence, so an act with the same words is news again.
   if (draft.wait === 'told' && step.occurrence.type === 'act') draft.speech = { ...draft.speech, said: null };
-  addMoment(draft, past, story);
+  addMoment(draft, past, story, before);
   addWaiting(draft, past, story);
   const changed = draft.tallies !== tallies || telling.lanes !== lanes;
   // A protocol can close a connection that it does not need. Before any act, a cross for its messages would look like a fault.
@@ -224,13 +229,16 @@ function cutsAt<P extends ProtocolTypes>(cuts: Vector<Cut>, { now, processes, li
 }
 
 /** Adds what is new at the end of `past`. */
-function addMoment<P extends ProtocolTypes>(draft: Draft<P>, past: Past<P>, story: Story<P>): void {
+function addMoment<P extends ProtocolTypes>(draft: Draft<P>, past: Past<P>, story: Story<P>, before?: World<P>): void {
   const { world } = past.head;
   const { telling } = draft;
   const step = (past.steps.length - 1) as StepIndex;
   const speech = speak(draft.speech, story.claims(past), step);
-  const claim = speech.said?.tone === 'broken' ? speech.said : (choiceClaim(past, story) ?? speech.said);
-  if (claim !== null && claim !== draft.speech.said)
+  const own = speech.said?.tone === 'broken' ? speech.said : (choiceClaim(past, story) ?? speech.said);
+  const rounds = { timeout: latestTimeout(past, story, before), fold: draft.fold };
+  const { claim, fold } = withTimeoutCause(own === draft.speech.said ? null : own, rounds, past, story);
+  draft.fold = fold;
+  if (claim !== null)
     telling.scenes = push(withoutRepeated(telling.scenes, claim, world.now), { step, at: world.now, claim });
   draft.speech = speech;
   const places = world.processes.map((process) => story.place(process, world));

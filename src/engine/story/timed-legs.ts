@@ -38,6 +38,12 @@ export function shortened(legs: readonly TimedLeg[], mostSeconds: number): reado
 export const rushed = (legs: readonly TimedLeg[], mostSeconds: number): readonly TimedLeg[] =>
   sumOf(legs) > mostSeconds ? lasting(legs, mostSeconds) : legs;
 
+/** Makes the legs in which nothing flies last at most this long together. */
+export function withShortPauses(legs: readonly TimedLeg[], mostSeconds: number): readonly TimedLeg[] {
+  const factor = mostSeconds / sumOf(legs.filter(({ isStill }) => isStill));
+  return factor < 1 ? legs.map((leg) => (leg.isStill ? scaled(leg, factor) : leg)) : legs;
+}
+
 /** Like `lengthened`, but the first message leaves at once, and all that follows changes its speed alike. */
 export function lengthenedInMotion(legs: readonly TimedLeg[], leastSeconds: number): readonly TimedLeg[] {
   const first = legs.findIndex(({ isStill }) => !isStill);

@@ -12,14 +12,29 @@ import { isInDoubt, isTrying } from './commit/group';
 import { contextOf } from './group';
 import { hopelessPhase, type Variant } from './in-vain';
 import { leaderOf, contextOf as serverOf, stableOf, stateOf } from './multi/cluster';
+import { basicTimeouts, commitTimeouts, fastTimeouts, multiTimeouts } from './timeouts';
 
 const explains = ['inVain'];
 
-export const basicFaults: Faults<Paxos> = { waitIn: (world) => acceptorWait(world, isProposing), explains };
-export const fastFaults: Faults<FastPaxos> = { waitIn: (world) => acceptorWait(world, isProposing), explains };
-export const multiFaults: Faults<MultiPaxos> = { waitIn: serverWait, explains, keeps: ['lostClient'] };
+export const basicFaults: Faults<Paxos> = {
+  waitIn: (world) => acceptorWait(world, isProposing),
+  timeouts: basicTimeouts,
+  explains,
+};
+export const fastFaults: Faults<FastPaxos> = {
+  waitIn: (world) => acceptorWait(world, isProposing),
+  timeouts: fastTimeouts,
+  explains,
+};
+export const multiFaults: Faults<MultiPaxos> = {
+  waitIn: serverWait,
+  timeouts: multiTimeouts,
+  explains,
+  keeps: ['lostClient'],
+};
 export const commitFaults: Faults<PaxosCommit> = {
   waitIn: (world) => acceptorWait(world, isTrying) ?? leaderWait(world),
+  timeouts: commitTimeouts,
   explains,
   keeps: ['blocked', 'stillBlocked', 'readWaits'],
 };

@@ -3,8 +3,9 @@ import type { Wait } from '../../shared/faults/wait';
 import type { Faults } from '../../shared/faults/with-faults';
 import { dueCalls, orderService, type Shop, services } from '../model/state';
 import { diskOf, obstacleTo, say, stateOf } from './situation';
+import { timeouts } from './timeouts';
 
-export const faults: Faults<Shop> = { waitIn, explains: ['retried'] };
+export const faults: Faults<Shop> = { waitIn, timeouts, explains: ['retried'] };
 
 function waitIn(world: World<Shop>): Wait | null {
   const caller = processOf(world, orderService);

@@ -1,5 +1,6 @@
 import type { Dialect } from '../../../engine/contract/dialect';
 import type { Story } from '../../../engine/contract/story';
+import type { Timeouts } from '../../../engine/contract/timeouts';
 import { isShipped } from '../../../engine/kernel/code';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
 import { hasCutLink, type World } from '../../../engine/kernel/world';
@@ -11,6 +12,7 @@ import { type Wait, waitSentences } from './wait';
 export interface Faults<P extends ProtocolTypes> {
   /** Who is stuck. It can assume that all rules hold. */
   waitIn(world: World<P>): Wait | null;
+  readonly timeouts: Timeouts<P>;
   /** The kinds of claims that say who is stuck, but not for whom. */
   readonly explains?: readonly string[];
   /** The kinds of claims that stay as they are, because they say both or explain an error. Also the surprises that no wait replaces. */
@@ -25,9 +27,10 @@ export interface Faults<P extends ProtocolTypes> {
 export const withFaults = <P extends ProtocolTypes>(
   story: Story<P>,
   { isSettled }: Pick<Dialect<P>, 'isSettled'>,
-  { waitIn, explains = [], keeps = [], repeats = [], questions = [] }: Faults<P>,
+  { waitIn, timeouts, explains = [], keeps = [], repeats = [], questions = [] }: Faults<P>,
 ): Story<P> => ({
   ...story,
+  timeouts,
   claims: (past) => [...withRestored(past, story.claims(past)), ...resentClaims(past, story, { repeats, questions })],
   waiting(past) {
     const { world } = past.head;

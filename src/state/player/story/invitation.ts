@@ -16,6 +16,8 @@ import { starPoint } from './star-point';
 export function withInvitation(keys: readonly KeyScene[], state: PlayerState): readonly KeyScene[] {
   const [first] = keys;
   if (first === undefined || state.entry.story.buttons === undefined || isChanged(state)) return keys;
+  // A cluster that fails by itself has something better to tell.
+  if (keys.some(({ claim }) => claim.namesCause)) return keys;
   const star = starSentence(state);
   // If the script ends with the same invitation, the words must not change there.
   const noted = star === null ? keys.find(({ step }) => step === state.notes.find(isInvitation)?.step) : undefined;

@@ -5,8 +5,10 @@ import { last } from '../../../engine/kernel/vector';
 import type { AnyTrace } from '../../../engine/runs/any-trace';
 import { foresee, nextForeseen } from '../../../engine/runs/foresee';
 import type { Place } from '../../../engine/runs/place-at';
+import { resizedId } from '../../../engine/runs/resized-id';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { lastStep } from '../../../engine/runs/timeline';
+import { isFutile } from '../../../engine/story/failed-rounds';
 import { isChanged, sharedSteps } from '../branches/branches';
 import type { PlayerState } from '../contract';
 
@@ -35,15 +37,16 @@ export const isTold = (state: PlayerState, place: Place | undefined): boolean =>
 const endsWithNote = (state: PlayerState): boolean =>
   currentTrace(state).setup.code !== undefined && state.notes.at(-1)?.step === state.scriptEnd && !isChanged(state);
 
-/** A scenario ends at the same step on every screen. Only the story of a user's act leaves its retries to the copy. */
+/** A scenario ends at the same step on every screen. Only the story of a user's act or setup leaves its retries to the copy. */
 function liveEntry(state: PlayerState): ProtocolEntry {
   const hasActed = (last(currentTrace(state).interventions)?.step ?? -1) > sharedSteps(state);
-  return hasActed ? withoutRetries(state.entry) : state.entry;
+  return hasActed || state.scenario.id === resizedId ? withoutRetries(state.entry) : state.entry;
 }
 
 const withoutRetries = oncePer((entry: ProtocolEntry): ProtocolEntry => {
-  const { dialect } = entry;
-  const isSettled = (trace: AnyTrace): boolean => dialect.isSettled(trace) || dialect.retriesInVain?.(trace) === true;
+  const { dialect, story } = entry;
+  const isSettled = (trace: AnyTrace): boolean =>
+    dialect.isSettled(trace) || dialect.retriesInVain?.(trace) === true || isFutile(trace, story);
   return { ...entry, dialect: { ...dialect, isSettled } };
 });
 

@@ -13,9 +13,11 @@ import {
   placeOf,
 } from '../../model/processes';
 import type { AtomicCommit } from '../../model/state';
+import { timeouts } from './awaited';
 
 export const faults: Faults<AtomicCommit> = {
   waitIn: (world) => commonWait(world.processes.flatMap((each) => outcomeWait(world, each) ?? [])) ?? ackWait(world),
+  timeouts,
   keeps: ['blocked', 'blocked.vain', 'awaitsLast', 'readWaits'],
   repeats: ['COMMIT', 'ROLLBACK', 'doCommit', 'Abort'],
   questions: ['DECISION-REQUEST'],

@@ -19,7 +19,7 @@ import { shortRequest } from './entry-name';
 import type { Claim } from './kinds';
 import { areEnough, haveSameVoters, isUp, overviewOf, reachesMajority } from './overview';
 import { requestClaim } from './request-claims';
-import { amongVoters, say, saying } from './say';
+import { amongVoters, fixedTimeout, say, saying } from './say';
 import { whileLeads } from './stays-true';
 
 /** What the user did, and what it means for the cluster. */
@@ -97,7 +97,7 @@ function afterLoss({ before, world, index }: Change, id: ProcessId): Partial<Cla
   if (isSimple && !areEnough(members, up)) return { because: unusual(say('because.tooFewLeft', left)) };
   // During a split, an older leader can still lead some of them.
   if (leader?.id === id && leaders(world).length === 0) {
-    const because = say('because.leaderDies', { ...silence(world), ...among });
+    const because = say('because.leaderDies', { ...silence(world), ...among, ...fixedTimeout(world) });
     return { because: because.values.unit === 's' ? unusual(because) : because };
   }
   // During a cut, the number of servers says nothing.

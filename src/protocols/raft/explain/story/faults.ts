@@ -8,8 +8,9 @@ import { isJoint, isVoter, votersOf } from '../../model/members';
 import type { Raft } from '../../model/state';
 import { leaders, membersOf, stateOf, termOf } from '../cluster';
 import { canAnyWin, canCommit, isDeaf, isUp, overviewOf } from './overview';
+import { timeouts } from './timeouts';
 
-export const faults: Faults<Raft> = { waitIn, explains: ['tooFew', 'noSide', 'campaigns', 'again'] };
+export const faults: Faults<Raft> = { waitIn, timeouts, explains: ['tooFew', 'noSide', 'campaigns', 'again'] };
 
 /** A leader in a minority, or else the voters that reach no majority. */
 function waitIn(world: World<Raft>): Wait | null {

@@ -101,7 +101,7 @@ export const keySentences: KeySentences<Kind> = {
   caughtUp: { covers: ['caughtUp'] },
 };
 
-const campaigning: readonly Kind[] = [
+export const campaigning: readonly Kind[] = [
   ...votes,
   'asksFirst',
   'campaigns',

@@ -2,7 +2,9 @@ import type { Finding } from '../../../../engine/contract/describe';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import type { Facts, RuleId } from '../../../../engine/kernel/protocol';
 import type { Sentence } from '../../../../engine/kernel/sentence';
+import type { World } from '../../../../engine/kernel/world';
 import { claim, news } from '../../../shared/story';
+import type { Raft } from '../../model/state';
 import type { Claim, ClaimKind } from './kinds';
 
 export const say = (id: string, values: Facts = {}): Sentence => ({ id: `raft.story.${id}`, values });
@@ -43,3 +45,7 @@ export const amongVoters = (
   servers: readonly unknown[],
   voters: readonly ProcessId[],
 ): { readonly hasNonVoters?: true } => (voters.length < servers.length ? { hasNonVoters: true } : {});
+
+/** The value for a sentence that calls the election timeout random. */
+export const fixedTimeout = ({ setup: { config } }: World<Raft>): { readonly isFixed?: true } =>
+  config.electionTimeout[0] === config.electionTimeout[1] ? { isFixed: true } : {};

@@ -33,7 +33,7 @@ import {
   reachesMajority,
 } from './overview';
 import { votedCause } from './refusal-causes';
-import { amongVoters, claimOf, say } from './say';
+import { amongVoters, claimOf, fixedTimeout, say } from './say';
 import { isListDue, showsLists, whomMissed } from './two-lists';
 
 /** What keeps the servers from going on. The first of these claims tells the most. */
@@ -209,7 +209,10 @@ function split(world: World<Raft>): Claim | null {
     null,
     isTooOld ? { count: newer, ...amongVoters(world.processes, voters) } : { term },
     {
-      ...{ because: say('because.split', { need }), about: about(...rivals.map(({ id }) => id)) },
+      ...{
+        because: say('because.split', { need, ...fixedTimeout(world) }),
+        about: about(...rivals.map(({ id }) => id)),
+      },
       cause: isTooOld ? undefined : rivals[0] && votedCause(world, rivals[0].id),
     },
   );

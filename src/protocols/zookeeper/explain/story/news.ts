@@ -316,13 +316,13 @@ function noticed({ step, world, actor }: Event, leader: ProcessId): Claim | null
   });
 }
 
-/** A server misses the heartbeats of its leader. Only the first one is news, and the first after an act, such as a heal. */
+/** A server misses the heartbeats of its leader. Only the first one is news, and the first after an act or a join. */
 function silent({ past, step, world, actor }: Event, leader: ProcessId): Claim | null {
   const act = toArray(past.interventions).findLast((each) => each.step < step.index)?.step ?? 0;
   for (let i = past.milestones.length - 1; i >= 0; i--) {
     const earlier = at(past.milestones, i);
     if (earlier === undefined || earlier.step >= step.index) continue;
-    if (earlier.milestone === 'serving' || earlier.step < act) break;
+    if (['serving', 'upToDate'].includes(earlier.milestone) || earlier.step < act) break;
     if (earlier.milestone === 'leaderLost' && earlier.facts.leader === leader) return null;
   }
   // Name the write, because the reader may have just sent another one elsewhere.

@@ -1,0 +1,106 @@
+import type { Claim, Past, Story } from '../contract/story';
+import type { ProtocolTypes } from '../kernel/protocol';
+import type { Sentence } from '../kernel/sentence';
+import { last } from '../kernel/vector';
+import { nameIn } from '../kernel/world';
+import { type ExplainedTimeout, mostRounds } from './failed-rounds';
+
+export const timeoutKind = 'timeout';
+
+/** The claim that stands for the failed rounds since it was said, or null while the story tells each round. */
+export type Fold = Claim | null;
+
+interface Told {
+  /** Null: the headline stays. */
+  readonly claim: Claim | null;
+  readonly fold: Fold;
+}
+
+/**
+ * What the page says in place of the protocol's new claim, which is null if it has none. A timeout gets its cause as the reason.
+ * If a round has failed, one claim stands for the next rounds too, until there is other news or an act.
+ */
+export function withTimeoutCause<P extends ProtocolTypes>(
+  news: Claim | null,
+  { timeout, fold }: { readonly timeout: ExplainedTimeout | null; readonly fold: Fold },
+  past: Past<P>,
+  story: Story<P>,
+): Told {
+  if (timeout === null) return { claim: news, fold: null };
+  const isNow = timeout.step === last(past.steps)?.index;
+  const isRoutine = news === null || (news.tone === 'plain' && story.timeouts?.roundKinds.includes(news.kind) === true);
+  if (isRoutine && (fold !== null || (isNow && startsFold(timeout)))) {
+    if (!isNow && news === null) return { claim: null, fold };
+    const claim = roundsClaim(timeout, past, story);
+    const isSame = fold !== null && fold.says.id === claim.says.id;
+    return isSame ? { claim: null, fold } : { claim, fold: claim };
+  }
+  const rest = news === null || story.timeouts?.lacks === undefined ? fold : null;
+  if (!isNow) return { claim: news, fold: rest };
+  if (news === null) return { claim: roundsClaim(timeout, past, story), fold: null };
+  // An alarm matters more than the cause of the timeout.
+  const keepsReason = news.tone === 'broken';
+  return { claim: keepsReason ? news : { ...news, because: causeOf(timeout, past), namesCause: true }, fold: rest };
+}
+
+/** After a missed heartbeat or a lost message, the next attempt often succeeds, and is worth telling. */
+const startsFold = ({ round, what, evidence: { cause } }: ExplainedTimeout): boolean =>
+  round >= mostRounds || (what !== 'heartbeat' && cause !== 'lost' && cause !== 'stalled');
+
+function roundsClaim<P extends ProtocolTypes>(timeout: ExplainedTimeout, past: Past<P>, story: Story<P>): Claim {
+  const { round, process, evidence } = timeout;
+  return {
+    kind: timeoutKind,
+    actor: null,
+    says:
+      round < mostRounds
+        ? say('fires', namesIn(timeout, past))
+        : say(`soFar.${story.timeouts?.lacks?.(past) ?? 'rest'}`, {}),
+    because: causeOf(timeout, past),
+    namesCause: true,
+    chapter: say('chapter', {}),
+    weight: 0,
+    tone: 'plain',
+    about: [process, ...evidence.peers].map((id) => ({ type: 'process', id })),
+    next: null,
+    contest: null,
+    isKey: true,
+    terms: [],
+  };
+}
+
+function causeOf<P extends ProtocolTypes>(timeout: ExplainedTimeout, past: Past<P>): Sentence {
+  const { evidence, what, setting, ticks, waited } = timeout;
+  const values = { ...namesIn(timeout, past), what };
+  const limit = ticks
+    ? { setting, isTicks: true, ticks: ticks.count, time: `${ticks.ms} ms` }
+    : { setting, time: timeText(waited, Math.floor) };
+  switch (evidence.cause) {
+    case 'lost':
+      return say('lost', { ...values, count: evidence.count });
+    case 'alike':
+      return say(evidence.range[0] === evidence.range[1] ? 'equal' : 'alike', {
+        from: evidence.range[0],
+        to: evidence.range[1],
+      });
+    case 'stalled':
+      return say('stalled', { ...values, ...limit });
+    default:
+      return say(evidence.cause, { ...values, ...limit, needs: timeText(evidence.needs, Math.ceil) });
+  }
+}
+
+const namesIn = <P extends ProtocolTypes>({ process, evidence: { peers } }: ExplainedTimeout, past: Past<P>) => ({
+  name: nameIn(past, process),
+  peer: nameIn(past, peers[0] ?? process),
+  peers: peers.length,
+});
+
+/** The longer of two times is rounded up and the shorter one down, so that they never look equal. */
+function timeText(microseconds: number, round: (value: number) => number): string {
+  const ms = microseconds / 1000;
+  if (ms < 10) return `${round(ms * 10) / 10} ms`;
+  return ms < 1000 ? `${round(ms)} ms` : `${round(ms / 100) / 10} s`;
+}
+
+const say = (id: string, values: Sentence['values']): Sentence => ({ id: `timeouts.${id}`, values });

@@ -1,0 +1,222 @@
+import type { Awaited } from '../contract/timeouts';
+import { unordered } from '../kernel/agenda';
+import type { ProcessId, StepIndex } from '../kernel/ids';
+import type { ProtocolTypes } from '../kernel/protocol';
+import type { Step, Trace } from '../kernel/trace';
+import { at } from '../kernel/vector';
+import { type Link, type Process, positionOf, processOf, type Range, type World } from '../kernel/world';
+
+/** What kept the messages of running peers away until a timeout fired. Times are in microseconds. */
+export type Evidence = { readonly peers: readonly ProcessId[] } & (
+  | { readonly cause: 'lost'; readonly count: number }
+  /** A stream shows a loss only as a delay. */
+  | { readonly cause: 'stalled' }
+  /** `needs` counts from the start of the timer. What has not begun yet counts with its mean. */
+  | { readonly cause: 'late' | 'disk'; readonly needs: number }
+  /** The candidates time out together, before any of them can hear of another. */
+  | { readonly cause: 'alike'; readonly range: readonly [number, number] }
+);
+
+/** A wait that a timer has ended. `world` is the world before `step`. */
+export interface EndedWait<P extends ProtocolTypes> {
+  readonly trace: Trace<P>;
+  readonly step: Step<P>;
+  readonly world: World<P>;
+  readonly self: Process<P>;
+  readonly since: number;
+  readonly awaited: Awaited<P>;
+}
+
+/**
+ * The obstacle that kept enough running peers from answering in time. Null without evidence, and if too few peers run or
+ * can be reached. It reads no step after the timeout. Removing the obstacle need not help, because another can stand behind it.
+ */
+export function evidenceFor<P extends ProtocolTypes>(wait: EndedWait<P>): Evidence | null {
+  const { awaited, world, self } = wait;
+  const packets = packetsOf(wait);
+  if (packets === null || awaited.need < 1) return null;
+  const obstacles = awaited.from.flatMap((id) => {
+    const peer = processOf(world, id);
+    const isInReach = peer?.status === 'up' && !linkOf(world, id, self.id).cut && !linkOf(world, self.id, id).cut;
+    return isInReach ? (obstacleAt(peer, wait, packets) ?? []) : [];
+  });
+  const late = obstacles.filter((each) => each.type === 'late').sort((a, b) => a.needs - b.needs);
+  const lost = obstacles.filter((each) => each.type === 'lost');
+  const decisive = late[awaited.need - 1];
+  if (decisive !== undefined) {
+    const peers = late.slice(0, awaited.need).map(({ peer }) => peer);
+    const { cause, needs } = decisive;
+    return cause === 'stalled' ? { cause, peers } : { cause, peers, needs };
+  }
+  if (late.length + lost.length >= awaited.need)
+    return { cause: 'lost', peers: lost.map(({ peer }) => peer), count: sum(lost.map(({ count }) => count)) };
+  return obstacles.length >= awaited.need ? alikeTimeouts(wait, obstacles) : null;
+}
+
+type Obstacle = { readonly peer: ProcessId } & (
+  | { readonly type: 'late'; readonly cause: 'late' | 'disk' | 'stalled'; readonly needs: number }
+  | { readonly type: 'lost'; readonly count: number }
+  | { readonly type: 'rival' }
+);
+
+/** A refusal is the obstacle only if a Yes would have come in time. */
+function obstacleAt<P extends ProtocolTypes>(
+  peer: Process<P>,
+  wait: EndedWait<P>,
+  packets: readonly Packet<P>[],
+): Obstacle | null {
+  const { awaited, self, since, step } = wait;
+  const question = packets.find(
+    ({ from, to, sentAt, message }) => from === self.id && to === peer.id && sentAt >= since && awaited.asks?.(message),
+  );
+  const answers = packets.filter(
+    ({ from, to, message }) => from === peer.id && to === self.id && awaited.awaits(message),
+  );
+  const refusal = awaited.refusalOf?.(peer) ?? null;
+  const count = [question, ...answers].filter((each) => each?.fate === 'dropped').length;
+  const [answer] = answers.filter(({ fate }) => fate === 'flying').sort((a, b) => a.at - b.at);
+  const hasAnswered = answer === undefined && answers.some(({ fate }) => fate === 'arrived');
+  const way = count === 0 && !hasAnswered ? wayOf(peer, wait, question, answer) : null;
+  if (way !== null) {
+    const { needs, network, disk, resent } = way;
+    const isStalled = resent > 0 && needs - resent < step.at - since;
+    // A peer can also have spent most of the time waiting for others.
+    const isDisk = disk > Math.max(network, needs - network - disk);
+    return { peer: peer.id, type: 'late', needs, cause: isStalled ? 'stalled' : isDisk ? 'disk' : 'late' };
+  }
+  if (refusal !== null) return refusal === 'rival' ? { peer: peer.id, type: 'rival' } : null;
+  return count > 0 ? { peer: peer.id, type: 'lost', count } : null;
+}
+
+/** When the missing message will arrive, counted from the start of the timer, and where that time goes. */
+interface Way {
+  readonly needs: number;
+  readonly network: number;
+  readonly disk: number;
+  /** The part of `network` in which a stream repeats lost packets. */
+  readonly resent: number;
+}
+
+/** Null if the message is not on its way. Then its sender has nothing to send, perhaps because it waits for others. */
+function wayOf<P extends ProtocolTypes>(
+  peer: Process<P>,
+  { trace, world, self, since, awaited }: EndedWait<P>,
+  question: Packet<P> | undefined,
+  answer: Packet<P> | undefined,
+): Way | null {
+  const asked = question && (answer === undefined || question.at <= answer.sentAt) ? question : undefined;
+  const legs = [asked, answer].filter((each) => each !== undefined);
+  const known = {
+    network: sum(legs.map(({ at, sentAt }) => at - Math.max(since, sentAt))),
+    disk: sum(legs.map((leg) => diskTimeBefore(leg, trace, since))),
+    resent: sum(legs.map((leg) => resentTime(leg, world))),
+  };
+  if (answer !== undefined) return { ...known, needs: answer.at - since };
+  const back = flightTime(world, peer.id, self.id);
+  const write = awaited.needsDisk ? writeTime(world, peer) : 0;
+  const rest = (from: number, network: number, disk: number): Way => ({
+    needs: from - since + network + disk,
+    network: known.network + network,
+    disk: known.disk + disk,
+    resent: known.resent,
+  });
+  if (asked?.fate === 'flying') return rest(asked.at, back, write);
+  if (awaited.asks !== undefined && asked === undefined) {
+    const ownDisk = diskFreeAt(world, self);
+    return ownDisk === null ? null : rest(since, flightTime(world, self.id, peer.id) + back, ownDisk - since + write);
+  }
+  const peerDisk = (awaited.isHeldBy?.(peer) ?? awaited.needsDisk) ? diskFreeAt(world, peer) : null;
+  const blockedAt = Math.max(asked?.at ?? since, peer.disk.writing?.since ?? since);
+  return peerDisk === null ? null : rest(blockedAt, back, peerDisk - blockedAt);
+}
+
+/** Rivals split the vote if their timers end closer together than a request for votes takes. */
+function alikeTimeouts<P extends ProtocolTypes>(
+  { awaited: { range }, world, self }: EndedWait<P>,
+  obstacles: readonly Obstacle[],
+): Evidence | null {
+  const peers = obstacles.flatMap(({ type, peer }) => (type === 'rival' ? [peer] : []));
+  const [peer] = peers;
+  if (range === undefined || peer === undefined) return null;
+  const spread = (range[1] - range[0]) * 1000;
+  return spread <= writeTime(world, self) + flightTime(world, self.id, peer) ? { cause: 'alike', peers, range } : null;
+}
+
+interface Packet<P extends ProtocolTypes> {
+  readonly from: ProcessId;
+  readonly to: ProcessId;
+  readonly message: P['message'];
+  readonly sentAt: number;
+  readonly at: number;
+  readonly fate: 'arrived' | 'dropped' | 'flying';
+  readonly isOnStream: boolean;
+  /** The step that sent it. */
+  readonly cause: StepIndex | null;
+}
+
+/** These acts leave their effect in the packets and writes. Any other one during a wait could be the cause itself. */
+const visibleActs: ReadonlySet<string> = new Set(['request', 'latency', 'loss', 'slowLink', 'slowDisk']);
+
+/** The messages that have ended during the wait, and those in flight, the oldest first. Null if an act has interfered. */
+function packetsOf<P extends ProtocolTypes>({ trace, step, world, since }: EndedWait<P>): readonly Packet<P>[] | null {
+  const packets: Packet<P>[] = [];
+  for (let i = step.index - 1; i >= 0; i--) {
+    const { at: end, cause, occurrence: it } = at(trace.steps, i) as Step<P>;
+    if (end <= since) break;
+    if (it.type === 'act' && !visibleActs.has(it.act.type)) return null;
+    if (it.type === 'lost' && it.reason === 'dropped') {
+      const { from, process: to, content: message, sentAt } = it;
+      packets.push({ from, to, message, sentAt, at: end, fate: 'dropped', isOnStream: false, cause });
+    }
+    if (it.type === 'event' && it.event.kind === 'message' && it.sentAt !== null) {
+      const { from, message, connection } = it.event;
+      const isOnStream = connection !== null;
+      packets.push({ from, to: it.process, message, sentAt: it.sentAt, at: end, fate: 'arrived', isOnStream, cause });
+    }
+  }
+  for (const item of unordered(world.agenda)) {
+    if (item.type !== 'arrive' || item.parcel.type !== 'message') continue;
+    const { from, to, sentAt, at: end, cause } = item;
+    const { message, connection } = item.parcel;
+    packets.push({ from, to, message, sentAt, at: end, fate: 'flying', isOnStream: connection !== null, cause });
+  }
+  return packets.sort((a, b) => a.sentAt - b.sentAt);
+}
+
+/** How long a packet has waited for the disk of its sender during the wait. */
+function diskTimeBefore<P extends ProtocolTypes>(
+  { cause, sentAt }: Packet<P>,
+  { steps }: Trace<P>,
+  since: number,
+): number {
+  const sent = cause === null ? undefined : at(steps, cause);
+  const isSynced = sent?.occurrence.type === 'event' && sent.occurrence.event.kind === 'synced';
+  const asked = isSynced && sent.cause !== null ? at(steps, sent.cause) : undefined;
+  return asked === undefined ? 0 : Math.max(0, sentAt - Math.max(since, asked.at));
+}
+
+function resentTime<P extends ProtocolTypes>({ from, to, sentAt, at, isOnStream }: Packet<P>, world: World<P>): number {
+  const { loss, latency, slowness } = linkOf(world, from, to);
+  // Each step takes a microsecond, so a packet can be a little later than the longest latency.
+  const isHeldUp = isOnStream && loss > 0 && at - sentAt > latency[1] * slowness + 1000;
+  return isHeldUp ? at - sentAt - flightTime(world, from, to) : 0;
+}
+
+/** When the write in progress ends. Null if the disk is idle. */
+const diskFreeAt = <P extends ProtocolTypes>({ agenda }: World<P>, { id, incarnation }: Process<P>): number | null =>
+  unordered(agenda).find((item) => item.type === 'synced' && item.process === id && item.incarnation === incarnation)
+    ?.at ?? null;
+
+const linkOf = <P extends ProtocolTypes>(world: World<P>, from: ProcessId, to: ProcessId): Link<P> =>
+  world.links[positionOf(world, from)]?.[positionOf(world, to)] as Link<P>;
+
+function flightTime<P extends ProtocolTypes>(world: World<P>, from: ProcessId, to: ProcessId): number {
+  const { latency, slowness } = linkOf(world, from, to);
+  return mean(latency) * slowness;
+}
+
+const writeTime = <P extends ProtocolTypes>({ setup }: World<P>, { disk }: Process<P>): number =>
+  mean(setup.timing.disk) * disk.slowness;
+
+const mean = ([low, high]: Range): number => (low + high) / 2;
+const sum = (numbers: readonly number[]): number => numbers.reduce((total, each) => total + each, 0);

@@ -1,0 +1,67 @@
+import type { Awaited, Timeouts } from '../../../../engine/contract/timeouts';
+import { processOf, type Running, type World } from '../../../../engine/kernel/world';
+import { lacksLeader, ofTypes } from '../../../shared/faults/timeouts';
+import { majority } from '../../../shared/quorum';
+import { isJoint } from '../../model/members';
+import type { RaftMessage } from '../../model/messages';
+import type { Raft } from '../../model/state';
+import { membersOf, type Server, stableOf, stateOf, termOf } from '../cluster';
+import { campaigning } from './key-sentences';
+import { receipts } from './receipts';
+
+export const timeouts: Timeouts<Raft> = {
+  isTimeout: (timer) => timer === 'electionTimeout',
+  awaitedBy: (self, _, world) => (self.state.context.role.type === 'candidate' ? votes : heartbeat)(self, world),
+  roundKinds: [...campaigning, 'stepsDown', 'winsLate', 'keepsAsking'],
+  lacks: (past) =>
+    lacksLeader(past, {
+      isServed: receipts.availability?.(past.head.world) === 'writable',
+      milestone: 'leaderElected',
+    }),
+};
+
+const setting = 'electionTimeout';
+
+/** A server that has voted waits for the first heartbeat of its candidate, if that has won. */
+function heartbeat(self: Running<Raft>, world: World<Raft>): Awaited<Raft> | null {
+  const { leader, stable, config } = self.state.context;
+  const id = leader ?? stable.votedFor;
+  const peer = id === null ? undefined : processOf(world, id);
+  if (peer === undefined || stateOf(peer) !== 'leader' || termOf(peer) !== stable.term) return null;
+  const isAppend = ofTypes('AppendEntries', 'InstallSnapshot');
+  const awaited = {
+    what: 'heartbeat',
+    setting,
+    from: [peer.id],
+    need: 1,
+    awaits: (message: RaftMessage): boolean => isAppend(message) && message.term === stable.term,
+    needsDisk: config.heartbeatsWait,
+  } as const;
+  return leader === null ? { ...awaited, asks: ofTypes('Vote') } : awaited;
+}
+
+function votes(self: Running<Raft>, world: World<Raft>): Awaited<Raft> | null {
+  const { role, stable, config } = self.state.context;
+  const members = membersOf(world, self.id);
+  // Two majorities are no matter of one count.
+  if (role.type !== 'candidate' || isJoint(members)) return null;
+  const isPreVote = stateOf(self) === 'preCandidate';
+  const from = members.voters.filter((id) => id !== self.id && role.votes[id] !== true);
+  function refusalOf(peer: Server): 'rival' | 'other' | null {
+    const { term, votedFor } = stableOf(peer);
+    if (!isPreVote && term >= stable.term && votedFor !== null && votedFor !== self.id) return 'rival';
+    return role.type === 'candidate' && role.votes[peer.id] === false ? 'other' : null;
+  }
+  return {
+    what: 'votes',
+    setting,
+    from,
+    need: majority(members.voters.length) - (members.voters.length - from.length),
+    asks: ofTypes(isPreVote ? 'PreVote' : 'RequestVote'),
+    awaits: (message) =>
+      isPreVote ? message.type === 'PreVoteReply' : message.type === 'Vote' && message.term >= stable.term,
+    needsDisk: !isPreVote,
+    refusalOf,
+    range: config.electionTimeout,
+  };
+}
