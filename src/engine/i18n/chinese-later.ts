@@ -20,6 +20,7 @@ import lockStep from './zh-CN/lock-step.json' with { type: 'json' };
 import logs from './zh-CN/logs.json' with { type: 'json' };
 import menu from './zh-CN/menu.json' with { type: 'json' };
 import messages from './zh-CN/messages.json' with { type: 'json' };
+import network from './zh-CN/network.json' with { type: 'json' };
 import ownRule from './zh-CN/own-rule.json' with { type: 'json' };
 import presenter from './zh-CN/presenter.json' with { type: 'json' };
 import share from './zh-CN/share.json' with { type: 'json' };
@@ -53,6 +54,7 @@ export const chineseLater: Catalogue = {
   logs,
   menu,
   messages,
+  network,
   'own-rule': ownRule,
   presenter,
   study,

@@ -19,6 +19,7 @@ import lockStep from './en/lock-step.json' with { type: 'json' };
 import logs from './en/logs.json' with { type: 'json' };
 import menu from './en/menu.json' with { type: 'json' };
 import messages from './en/messages.json' with { type: 'json' };
+import network from './en/network.json' with { type: 'json' };
 import ownRule from './en/own-rule.json' with { type: 'json' };
 import presenter from './en/presenter.json' with { type: 'json' };
 import share from './en/share.json' with { type: 'json' };
@@ -53,6 +54,7 @@ export const englishLater: Catalogue = {
   logs,
   menu,
   messages,
+  network,
   'own-rule': ownRule,
   presenter,
   study,

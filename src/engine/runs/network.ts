@@ -1,22 +1,9 @@
 import type { ProtocolEntry } from '../contract/entry';
-import type { Ends, TimeSetting } from '../contract/time-settings';
+import type { Ends, Network, TimeSetting } from '../contract/time-settings';
 import { assert } from '../kernel/assert';
 import type { Range, Timing } from '../kernel/world';
 import { writeShare } from '../text/share';
 import type { Cluster } from './before-joins';
-
-/** Everything in a setup that is about time. */
-export interface Network {
-  /** In milliseconds, one way. */
-  readonly latency: Ends;
-  /** In milliseconds. */
-  readonly disk: Ends;
-  /** The share of the packets that get lost. */
-  readonly loss: number;
-  /** The protocol's timeouts and intervals, by their keys in `config`, each in its own unit. */
-  readonly times: Readonly<Record<string, Ends>>;
-  readonly heartbeatsWait: boolean;
-}
 
 /** A preset replaces everything but the loss. The other fields then replace single values. */
 export interface NetworkChange extends Partial<Network> {
@@ -66,7 +53,7 @@ export const presetOf = (entry: ProtocolEntry, network: Network): Preset | null 
   presets.find((preset) => hasSameTimes(presetNetwork(entry, preset), network)) ?? null;
 
 export const isDefaultNetwork = (entry: ProtocolEntry, network: Network): boolean =>
-  network.loss === 0 && !network.heartbeatsWait && presetOf(entry, network) === 'data-centre';
+  isSameNetwork(presetNetwork(entry, 'data-centre'), network);
 
 /** The same network for another variant. A timeout that only the new one has is scaled as a preset would scale it. */
 export function carriedNetwork(from: Cluster, to: ProtocolEntry): Network {
@@ -115,7 +102,10 @@ const timingInMs = ({ latency, disk, loss = 0 }: Timing): Pick<Network, 'latency
 
 const inMs = ([low, high]: Range): Ends => [low / 1000, high / 1000];
 
-export const areEqual = (a: Ends, b: Ends | undefined): boolean => a[0] === b?.[0] && a[1] === b[1];
+export const isSameNetwork = (a: Network, b: Network): boolean =>
+  a.loss === b.loss && a.heartbeatsWait === b.heartbeatsWait && hasSameTimes(a, b);
+
+const areEqual = (a: Ends, b: Ends | undefined): boolean => a[0] === b?.[0] && a[1] === b[1];
 
 const hasSameTimes = (a: Network, b: Network): boolean =>
   areEqual(a.latency, b.latency) &&

@@ -55,6 +55,7 @@ const rows = {
     statesRules: true,
     hasAnswerFigure: ({ sheets = [] }, sheet) => sheets.some((each) => each === sheet),
   },
+  network: { key: '8' },
 } satisfies Record<string, ViewFacts>;
 
 export type ViewName = keyof typeof rows;

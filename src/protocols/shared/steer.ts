@@ -7,7 +7,7 @@ import type { ProtocolTypes } from '../../engine/kernel/protocol';
 import { extend, intervene } from '../../engine/kernel/run';
 import type { Occurrence, Trace } from '../../engine/kernel/trace';
 import { last, toArray } from '../../engine/kernel/vector';
-import { hasCutLink, type Link, processOf, type World } from '../../engine/kernel/world';
+import { hasCutLink, type Link, processOf, type Range, type World } from '../../engine/kernel/world';
 
 export type Handled<P extends ProtocolTypes> = Extract<Occurrence<P>, { readonly type: 'event' }>;
 
@@ -66,7 +66,11 @@ export function unhindered<P extends ProtocolTypes>(trace: Trace<P>): Trace<P> {
     if (status === 'paused') acts.push({ type: 'resume', process: id });
     if (disk.slowness > 1) acts.push({ type: 'slowDisk', process: id, factor: 1 });
     if (skew !== 1) acts.push({ type: 'skew', process: id, factor: 1 });
-    acts.push(...world.processes.slice(0, i).flatMap((other, j) => repairsOf(world.links[i]?.[j], id, other.id)));
+    acts.push(
+      ...world.processes
+        .slice(0, i)
+        .flatMap((other, j) => repairsOf(world.links[i]?.[j], id, other.id, world.setup.timing.latency)),
+    );
   }
   return withActs(trace, ...acts);
 }
@@ -75,9 +79,11 @@ const repairsOf = <P extends ProtocolTypes>(
   link: Link<P> | undefined,
   from: ProcessId,
   to: ProcessId,
+  range: Range,
 ): readonly Act<P>[] => [
   ...(link && link.loss > 0 ? [{ type: 'loss', from, to, share: 0 } as const] : []),
   ...(link && link.slowness > 1 ? [{ type: 'slowLink', from, to, factor: 1 } as const] : []),
+  ...(link && link.latency[1] > range[1] ? [{ type: 'latency', from, to, range } as const] : []),
 ];
 
 /** Makes a process forget its role, but nothing that it is writing. */

@@ -7,5 +7,6 @@ it('gives tabs to the most important views, and to the open one', () => {
   expect(tabbedViews(viewNames, 3, null)).toEqual(['states', 'messages', 'znodes']);
   expect(tabbedViews(viewNames, 3, 'time')).toEqual(['states', 'messages', 'time']);
   expect(tabbedViews(viewNames, 0, 'time')).toEqual([]);
-  expect(tabbedViews(viewNames, 7, null)).toEqual(viewNames);
+  expect(tabbedViews(viewNames, 6, null)).toContain('network');
+  expect(tabbedViews(viewNames, viewNames.length, null)).toEqual(viewNames);
 });

@@ -1,7 +1,7 @@
 import type { ViewName } from '../../engine/story/view-facts';
 
 /** The views that keep their tab longest, the most important first. */
-const preferred: readonly ViewName[] = ['states', 'messages', 'znodes', 'logs', 'inside'];
+const preferred: readonly ViewName[] = ['states', 'messages', 'znodes', 'logs', 'inside', 'network'];
 
 /** The offered views that get one of `room` tabs. The open view always has one. */
 export function tabbedViews(offered: readonly ViewName[], room: number, open: ViewName | null): readonly ViewName[] {

@@ -21,7 +21,7 @@ interface ViewTabsProps {
 
 /** How many tabs Play has room for. Other screens show all. */
 function roomForTabs({ kind, handheld }: Layout): number {
-  if (handheld === null) return kind === 'laptop' ? 5 : Number.POSITIVE_INFINITY;
+  if (handheld === null) return kind === 'laptop' ? 6 : Number.POSITIVE_INFINITY;
   return !handheld.hasTabs ? 0 : handheld.shape === 'tablet' ? 5 : 3;
 }
 

@@ -91,6 +91,14 @@ export const views: Readonly<Record<ViewName, View>> = {
     loadPrinted: async (request) => (await import('../views/inside/printed-inside')).loadPrinted(request),
     loadAnswerFigure: async () => (await import('../views/inside/inside-figure')).insideFigure,
   },
+  network: {
+    Picture: late(async () => (await import('../views/network/network-view')).NetworkView),
+    figureRoom: { width: 1100, height: 400 },
+    isOffered: (entry) => isSimulated(entry) && entry.sizing !== undefined,
+    // A slider for each setting, the latency and the disks, and below them the ruler and a sentence.
+    leastHeight: ({ entry }) => ({ lines: 1.5 * ((entry.sizing?.times.rows.length ?? 0) + 2) + 3 }),
+    loadPrinted: async (request) => (await import('../views/network/printed-network')).loadPrinted(request),
+  },
 };
 
 export const offeredViews = (entry: ProtocolEntry): readonly ViewName[] =>

@@ -1,8 +1,7 @@
 import type { Sizing } from '../../../engine/contract/sizing';
 import { pickFields } from '../../shared/pick-fields';
-import { timeRows } from '../../shared/time-rows';
 import type { AtomicCommit } from '../model/state';
-import { settings } from './dialect/setup-reader';
+import { times } from './times';
 
 export const sizing: Sizing<AtomicCommit> = {
   sizeOf: ({ config }) => ({ of: 'participants', count: config.participants.length }),
@@ -10,5 +9,5 @@ export const sizing: Sizing<AtomicCommit> = {
     fields: { config: pickFields(config, ['variant', 'cooperation']) },
     request: 'C transfer 10 from P1',
   }),
-  times: { rows: timeRows(settings) },
+  times,
 };

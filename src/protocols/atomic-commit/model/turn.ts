@@ -44,7 +44,7 @@ export const stopTimer = <K extends Common>(turn: Turn<K>, timer: CommitTimer): 
 export const patience = ({ attempts }: Common, span: number): number => span * 2 ** Math.min(attempts, 3);
 
 /** Milliseconds between two messages of one process, so that a crash or a partition can happen in between. */
-const sendGap = 0.1;
+export const sendGap = 0.1;
 
 /** Puts a message into the outbox. Each `send` timer sends one. */
 export function post<K extends Common>(

@@ -1,26 +1,22 @@
 import type { Resized, Sizing } from '../../../engine/contract/sizing';
 import { pickFields } from '../../shared/pick-fields';
-import { timeRows } from '../../shared/time-rows';
 import type { PaxosCommit } from '../model/commit/state';
 import type { FastPaxos } from '../model/fast/state';
 import type { MultiPaxos } from '../model/multi/state';
 import type { Paxos } from '../model/state';
-import { timeout } from './dialect/setup-reader';
-import { settings as multiSettings } from './multi/setup';
+import { basicTimes, commitTimes, fastTimes, multiTimes } from './times';
 
-const rows = timeRows({ timeout });
-
-export const basicSizing: Sizing<Paxos> = { ...sizingOf(['told', 'ahead', 'main']), times: { rows } };
-export const fastSizing: Sizing<FastPaxos> = { ...sizingOf(['fast', 'recovery']), times: { rows } };
+export const basicSizing: Sizing<Paxos> = { ...sizingOf(['told', 'ahead', 'main']), times: basicTimes };
+export const fastSizing: Sizing<FastPaxos> = { ...sizingOf(['fast', 'recovery']), times: fastTimes };
 export const multiSizing: Sizing<MultiPaxos> = {
   ...sizingOf(['prepares'], 'leader'),
-  times: { rows: timeRows(multiSettings) },
+  times: multiTimes,
 };
 
 export const commitSizing: Sizing<PaxosCommit> = {
   sizeOf: ({ config }) => ({ of: 'acceptors', count: config.acceptors.length }),
   resized: (written) => ({ fields: keptFields(written, ['voteTo', 'direct']), request: 'P1 transfer 10' }),
-  times: { rows },
+  times: commitTimes,
 };
 
 function sizingOf<P extends Paxos | FastPaxos | MultiPaxos>(

@@ -1,8 +1,7 @@
 import type { Sizing } from '../../../engine/contract/sizing';
 import { pickFields } from '../../shared/pick-fields';
-import { timeRows } from '../../shared/time-rows';
 import type { Raft } from '../model/state';
-import { settings } from './dialect/setup-reader';
+import { times } from './times';
 
 export const sizing: Sizing<Raft> = {
   sizeOf: ({ config }) => ({ of: 'servers', count: config.members.voters.length }),
@@ -15,8 +14,5 @@ export const sizing: Sizing<Raft> = {
     fields: { config: pickFields(config, ['reads', 'backOff']) },
     request: 'leader set x 1',
   }),
-  times: {
-    rows: timeRows(settings),
-    diskSwitch: { key: 'heartbeatsWait', isOn: ({ config }) => config.heartbeatsWait },
-  },
+  times,
 };

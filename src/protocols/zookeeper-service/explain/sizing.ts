@@ -1,8 +1,7 @@
 import type { Sizing } from '../../../engine/contract/sizing';
 import { isRecord } from '../../shared/fields';
 import { pickFields } from '../../shared/pick-fields';
-import { timeRows } from '../../shared/time-rows';
-import { settings } from '../../zookeeper/explain/dialect/setup-reader';
+import { times } from '../../zookeeper/explain/times';
 import { defaultFeatures, type Service } from '../model/state';
 
 /** The clients keep their names, but can connect to any server. Those that have joined later do so again. */
@@ -23,5 +22,5 @@ export const sizing: Sizing<Service> = {
       request: `${writer} create /hello "world"`,
     };
   },
-  times: { rows: timeRows(settings), areGenerous: true },
+  times,
 };

@@ -1,8 +1,7 @@
 import type { Sizing } from '../../../engine/contract/sizing';
 import { pickFields } from '../../shared/pick-fields';
-import { timeRows } from '../../shared/time-rows';
 import type { ZooKeeper } from '../model/state';
-import { settings } from './dialect/setup-reader';
+import { times } from './times';
 
 export const sizing: Sizing<ZooKeeper> = {
   sizeOf: ({ config }) => ({ of: 'servers', count: config.voters.length }),
@@ -20,5 +19,5 @@ export const sizing: Sizing<ZooKeeper> = {
     fields: { config: pickFields(config, ['syncRule']) },
     request: 'S1 create /hello "world"',
   }),
-  times: { rows: timeRows(settings), areGenerous: true },
+  times,
 };

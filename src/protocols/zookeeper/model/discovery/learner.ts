@@ -9,7 +9,7 @@ import { because, initTime, isInForce, know, persist, startTimer, stopTimer, typ
 import { epochOf, noZxid, shortZxid, zxidOf } from '../zxid';
 
 /** The pause between connection attempts in milliseconds, and their maximum number (Learner.connectToLeader). */
-const retryPause = 100;
+export const retryPause = 100;
 
 const maxTries = 5;
 

@@ -1,0 +1,20 @@
+import type { Box } from '../../layout/box';
+
+export interface Fit {
+  /** The choices stand beside the sliders if it is `wide`, or else above them. If it is `narrow`, each name stands above its slider. */
+  readonly room: 'wide' | 'medium' | 'narrow';
+  readonly textSize: number;
+}
+
+const [usualText, narrowText] = [17, 15];
+/** In ems. */
+const [wideFrom, mediumFrom, rowHeight, otherHeight] = [66, 38, 1.4, 5];
+
+/** A large text shrinks until all rows fit, because nobody scrolls on a projector. */
+export function fitIn({ width, height }: Box, leastText: number, rows: number): Fit {
+  const wanted = Math.max(leastText, usualText);
+  if (width >= wideFrom * wanted) return { room: 'wide', textSize: wanted };
+  if (width < mediumFrom * usualText) return { room: 'narrow', textSize: Math.max(leastText, narrowText) };
+  const fitting = Math.min(wanted, width / mediumFrom, height / (rows * rowHeight + otherHeight));
+  return { room: 'medium', textSize: Math.max(narrowText, fitting) };
+}
