@@ -1,7 +1,8 @@
-// Runs that a user makes on the page itself: with the four buttons, with those for the size, in the tree, and with zkCli.
+// Runs that a user makes on the page itself: with the four buttons, with those for the size and the network, in the tree, and with zkCli.
 import type { Page } from '@playwright/test';
 import { showInHeader } from '../../e2e/ensemble-page';
 import { packages } from '../../src/protocols/packages';
+import { showView } from '../show-view';
 import { savedRunsOn } from './make-stored';
 import { sharedLink } from './page';
 import type { Samples } from './samples';
@@ -17,6 +18,7 @@ export async function makeLivePlay(
     tree: editTree,
     zkCli: typeCommands,
     resized: resizeClusters,
+    networks: changeNetworks,
   },
 ): Promise<{ readonly links: Links; readonly saved: readonly Samples['saved-runs'][] }> {
   const links: Samples['links'][] = [];
@@ -65,6 +67,24 @@ export async function resizeClusters(page: Page): Promise<Links> {
     await page.getByTestId('act-split').click();
     await toEnd(page);
     links.push(await shared(page, `${protocol}, resized`));
+  }
+  return links;
+}
+
+/** These links have `timing.loss`, `heartbeatsWait`, scaled timeouts and the view `network`. */
+export async function changeNetworks(page: Page): Promise<Links> {
+  const links: Samples['links'][] = [];
+  for (const [protocol, preset] of Object.entries({ zookeeper: 'world', raft: 'slow-disks', saga: 'continent' })) {
+    await openTab(page, protocol);
+    await showView(page, 'network');
+    for (const choice of [`preset-${preset}`, 'loss-10']) {
+      await page.getByTestId(choice).click();
+      await page.locator('[data-testid=network][aria-busy=false]').waitFor();
+    }
+    await toEnd(page);
+    await page.getByTestId('act-split').click();
+    await toEnd(page);
+    links.push(await shared(page, `${protocol}, network`));
   }
   return links;
 }

@@ -7,6 +7,7 @@ import { assert } from '../../src/engine/kernel/assert';
 import { stepIndex } from '../../src/engine/kernel/ids';
 import { toArray } from '../../src/engine/kernel/vector';
 import type { ScenarioSource } from '../../src/engine/runs/registry';
+import { clusterWithPreset } from '../../src/engine/runs/resized-cluster';
 import { scenarioText } from '../../src/engine/runs/scenario-text';
 import { currentTrace, inFlight } from '../../src/engine/runs/selectors';
 import { readParts } from '../../src/engine/scenario/script';
@@ -105,6 +106,13 @@ export async function makeLateClientsFiles(folder: string): Promise<readonly Sam
   // A test sees by the title that a file has replaced the first run.
   const state = { ...(await withLateClients()).getState(), title: 'Late clients' };
   return exportsOf('late-clients', state, folder);
+}
+
+/** A trace, events and a scenario with `timing.loss` and `heartbeatsWait`. */
+export function makeNetworkFiles(folder: string): readonly Samples['opened-files'][] {
+  const tabRun = known.scenarios.find(({ id }) => id === 'raft-healthy');
+  assert(tabRun !== undefined, 'a released scenario stays');
+  return exportsOf('network', withActs(clusterWithPreset(tabRun, known.entries, 'slow-disks', 0.1)).getState(), folder);
 }
 
 function exportsOf(name: string, state: Player, folder: string): readonly Samples['opened-files'][] {

@@ -30,6 +30,7 @@ import {
   makeLateClientsFiles,
   makeLateClientsLink,
   makeLinks,
+  makeNetworkFiles,
   makeScenarioLinks,
 } from './make-runs';
 import { makeSavedPages } from './make-saved-pages';
@@ -53,7 +54,7 @@ export async function writeSamples(folder: string, commit: string): Promise<void
   writeFileSync(join(folder, 'release.json'), `${JSON.stringify(release)}\n`);
   const chosen = examples();
   const links = await makeLinks(chosen);
-  const files = [...makeFiles(chosen, folder), ...(await makeLateClientsFiles(folder))];
+  const files = [...makeFiles(chosen, folder), ...(await makeLateClientsFiles(folder)), ...makeNetworkFiles(folder)];
   write('opened-files', files);
   write('scenario-links', await makeScenarioLinks());
   const { gradebookCalls, savedPages } = await withPage(async (visit) => {

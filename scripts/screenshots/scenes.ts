@@ -55,6 +55,15 @@ export const scenes: Readonly<Record<string, Scene>> = {
     await page.goto('/#scenario=main-leader-dies&step=186&view=inside&sheet=votes');
     await page.getByTestId('inside').waitFor();
   },
+  async network(page) {
+    await openAtEnd(page, 'raft-healthy');
+    await showView(page, 'network');
+    await page.getByLabel('latency, one way, shortest, in ms').fill('150');
+    await page.getByLabel('latency, one way, longest, in ms').fill('250');
+    await page.getByTestId('network-hint').click();
+    await page.getByText('A cluster with 5 servers').first().waitFor();
+    await page.keyboard.press('End');
+  },
   async whiteboard(page) {
     await openAtEnd(page, 'main-job');
     await pressInHeader(page, 'edit-start');

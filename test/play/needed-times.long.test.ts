@@ -32,18 +32,17 @@ function measure(source, network, seeds, heartbeat = 40) {
   );
   const { id, parts } = resizedCluster(old, { network: { ...network, times } });
   const [settle, ...rest] = resizedCluster(old, {}).parts.lines;
-  const healthy = [settle, ...rest, 'run 1s'];
-  const terminating = [settle, rest[0], 'run until voted', 'crash C', 'run settled'];
-  const tracesOf = (lines) =>
-    Array.from({ length: seeds }, (_, i) => {
-      const fields = { ...parts.fields, seed: String(i + 1) };
-      return perform(clusterOf({ id, parts: { ...parts, lines, fields } }, entries)).trace;
-    });
-  const [traces, cluster] = [tracesOf(healthy), clusterOf({ id, parts }, entries)];
+  // Presumed commit acknowledges only an abort.
+  const abort = source.id === 'presumed-commit' ? ['P3 refuse', ...rest] : [];
+  const lines = [settle, ...rest, ...abort, 'run 1s'];
+  const traces = Array.from({ length: seeds }, (_, i) => {
+    const fields = { ...parts.fields, seed: String(i + 1) };
+    return perform(clusterOf({ id, parts: { ...parts, lines, fields } }, entries)).trace;
+  });
+  const cluster = clusterOf({ id, parts }, entries);
   return slidersOf(cluster, networkOf(cluster)).flatMap(({ key, neededMs, value, msPerUnit }) => {
     if (neededMs === undefined) return [];
-    const runs = key === 'terminationTimeout' ? tracesOf(terminating) : traces;
-    const waited = Math.max(...runs.flatMap((trace) => waitsIn(trace, 1000 * value[0] * msPerUnit))) / 1000;
+    const waited = Math.max(...traces.flatMap((trace) => waitsIn(trace, 1000 * value[0] * msPerUnit))) / 1000;
     return { key, neededMs, waited };
   });
 }

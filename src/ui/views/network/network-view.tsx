@@ -25,7 +25,7 @@ export function NetworkView({ box, isEditable: isOnPlay = false }: ViewProps): J
   const t = useWords();
   const hintId = useId();
   const isEditable = !usePair((pair) => pair !== null) && isOnPlay;
-  const { cluster, running, shown, preview, start } = useNetwork();
+  const { cluster, running, shown, isOpening, preview, start } = useNetwork();
   // The ruler must not stretch under a moving slider.
   const ruler = useMemo(() => rulerOf(slidersOf(cluster, running)), [cluster, running]);
   const [pointed, setPointed] = useState<string | null>(null);
@@ -51,6 +51,7 @@ export function NetworkView({ box, isEditable: isOnPlay = false }: ViewProps): J
     <div
       className="network"
       style={{ '--network-text': textSize } as CSSProperties}
+      aria-busy={isOpening}
       data-room={room}
       data-editable={isEditable || undefined}
       data-testid="network"

@@ -2,7 +2,7 @@ import { type CSSProperties, type JSX, type KeyboardEvent, type PointerEvent, us
 import type { Ends } from '../../../engine/contract/time-settings';
 import { useWords } from '../../../engine/i18n/use-words';
 import { endOf, type Grip, type Move, moved, type Ruler, wantedByKey } from './ruler';
-import { inMs, nameOf, type Slider, timeText, valueText } from './sliders';
+import { inMs, isTooShort, nameOf, type Slider, timeText, valueText } from './sliders';
 
 export interface TimeTrackProps {
   readonly slider: Slider;
@@ -26,6 +26,9 @@ interface Drag {
 
 /** How near a press must be to take a knob, in heights of the knob. */
 const reach = { mouse: 0.65, finger: 1.1 };
+
+/** Further right, a value has no room after its slider. */
+const lastValue = 0.75;
 
 /** A slider on the ruler. A knob moves one end, and the rest of the track moves both. */
 export function TimeTrack({ slider, ruler, isEditable, hintId, move, release }: TimeTrackProps): JSX.Element {
@@ -85,7 +88,9 @@ export function TimeTrack({ slider, ruler, isEditable, hintId, move, release }: 
     onMouseDown: (event: { preventDefault(): void }) => event.preventDefault(),
   };
   const name = nameOf(slider, t);
-  const place = { '--low': low, '--high': high, '--needed': ruler(slider.neededMs ?? 0) } as CSSProperties;
+  const needed = ruler(slider.neededMs ?? 0);
+  const isAtEnd = Math.max(high, needed) > lastValue;
+  const place = { '--low': low, '--high': high, '--needed': needed } as CSSProperties;
   return (
     <div className="network-track" style={place} {...pointing}>
       {slider.neededMs !== undefined && (
@@ -113,9 +118,11 @@ export function TimeTrack({ slider, ruler, isEditable, hintId, move, release }: 
           onBlur={endKeys}
         />
       ))}
-      <span className="network-value" data-side={high > 0.75 ? 'left' : 'right'} aria-hidden="true">
-        {timeText(...inMs(slider))}
-      </span>
+      {!(isAtEnd && isTooShort(slider)) && (
+        <span className="network-value" data-side={isAtEnd ? 'left' : 'right'} aria-hidden="true">
+          {timeText(...inMs(slider))}
+        </span>
+      )}
     </div>
   );
 }

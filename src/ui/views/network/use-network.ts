@@ -13,6 +13,7 @@ export interface NetworkDraft {
   readonly running: Network;
   /** It differs while the user moves a slider, and until the new cluster has opened. */
   readonly shown: Network;
+  readonly isOpening: boolean;
   /** Null returns to the network of the run. */
   preview(network: Network | null): void;
   /** Starts a new cluster, unless nothing has changed. */
@@ -35,5 +36,12 @@ export function useNetwork(): NetworkDraft {
     await open(page, { kind: 'cluster', change: { network } });
     setOpening((newest) => (newest === network ? null : newest));
   };
-  return { cluster, running, shown: draft ?? opening ?? running, preview, start: (network) => void start(network) };
+  return {
+    cluster,
+    running,
+    shown: draft ?? opening ?? running,
+    isOpening: opening !== null,
+    preview,
+    start: (network) => void start(network),
+  };
 }
