@@ -40,7 +40,7 @@ test('the mouse, the keys and typed numbers each start a new cluster, and Back a
   await pressInHeader(page, 'open-share');
   await expect(page.getByTestId('share-link')).toHaveValue(/&view=network$/);
   const { hash } = new URL(await page.getByTestId('share-link').inputValue());
-  await page.goto(`/?embed&controls=tape${hash}`);
+  await page.goto(`/?embed${hash}`);
   await expect(page.getByTestId('heartbeats-wait')).toBeChecked();
   await expect(page.getByTestId('loss-10')).toHaveAttribute('aria-pressed', 'true');
   await expect(page.getByTestId('loss-10')).toBeDisabled();

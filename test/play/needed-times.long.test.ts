@@ -31,10 +31,7 @@ function measure(source, network, seeds, heartbeat = 40) {
     rows.map((row, i) => [row.key, [lengthOf(row, i), lengthOf(row, i) * (row.isRange ? 6 : 1)]]),
   );
   const { id, parts } = resizedCluster(old, { network: { ...network, times } });
-  const [settle, ...rest] = resizedCluster(old, {}).parts.lines;
-  // Presumed commit acknowledges only an abort.
-  const abort = source.id === 'presumed-commit' ? ['P3 refuse', ...rest] : [];
-  const lines = [settle, ...rest, ...abort, 'run 1s'];
+  const lines = [...resizedCluster(old, {}).parts.lines, 'run 1s'];
   const traces = Array.from({ length: seeds }, (_, i) => {
     const fields = { ...parts.fields, seed: String(i + 1) };
     return perform(clusterOf({ id, parts: { ...parts, lines, fields } }, entries)).trace;

@@ -17,7 +17,9 @@ export const times: TimeSettings<AtomicCommit> = {
     return [
       // In the book variant, a participant votes before it writes anything.
       waitNote('voteTimeout', 'votes', exchange(variant === 'book' ? 0 : 1)),
-      waitNote('ackTimeout', 'acks', exchange(1)),
+      variant === 'presumed-commit'
+        ? { key: 'ackTimeout', hint: 'network.hint.abortAcks' }
+        : waitNote('ackTimeout', 'acks', exchange(1)),
       waitNote('decisionTimeout', 'decision', decision),
       ...(variant === 'skeen' ? [termination] : []),
       { key: 'requestTimeout', hint: 'network.hint.request' },

@@ -75,7 +75,6 @@ export function NetworkView({ box, isEditable: isOnPlay = false }: ViewProps): J
               className="network-row"
               aria-label={nameOf(slider, t)}
               data-group={slider.group}
-              data-unit={slider.unit}
               data-short={isTooShort(slider) || undefined}
               data-explained={slider === explained || undefined}
               data-testid={`slider-${key}`}
@@ -87,7 +86,7 @@ export function NetworkView({ box, isEditable: isOnPlay = false }: ViewProps): J
               }}
               onBlur={() => setFocused(null)}
             >
-              <span className="network-name" aria-hidden="true">
+              <span className="network-name" title={hintOf(slider, t)[0]} aria-hidden="true">
                 {nameOf(slider, t)}
               </span>
               <TimeFields {...common} isWrong={error?.key === key} complain={complain} enter={enter} />

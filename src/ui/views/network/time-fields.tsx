@@ -2,7 +2,7 @@ import { type FocusEvent, Fragment, type JSX, type KeyboardEvent, useState } fro
 import type { Ends } from '../../../engine/contract/time-settings';
 import { useWords } from '../../../engine/i18n/use-words';
 import { Input, verbatim } from '../../controls/field';
-import { nameOf, numberText, type Slider, unitOf } from './sliders';
+import { inMs, nameOf, numberText, type Slider, timeText, unitOf } from './sliders';
 import { readTyped, type Typed } from './typed-time';
 
 interface TimeFieldsProps {
@@ -67,7 +67,7 @@ export function TimeFields({ slider, isEditable, hintId, isWrong, complain, ente
         </Fragment>
       ))}
       <span className="network-unit" aria-hidden="true">
-        {unit}
+        {slider.unit === 'ticks' ? `${unit} = ${timeText(...inMs(slider))}` : unit}
       </span>
     </div>
   );

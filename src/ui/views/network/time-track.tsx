@@ -2,7 +2,7 @@ import { type CSSProperties, type JSX, type KeyboardEvent, type PointerEvent, us
 import type { Ends } from '../../../engine/contract/time-settings';
 import { useWords } from '../../../engine/i18n/use-words';
 import { endOf, type Grip, type Move, moved, type Ruler, wantedByKey } from './ruler';
-import { inMs, isTooShort, nameOf, type Slider, timeText, valueText } from './sliders';
+import { inMs, nameOf, type Slider, timeText, valueText } from './sliders';
 
 export interface TimeTrackProps {
   readonly slider: Slider;
@@ -28,7 +28,7 @@ interface Drag {
 const reach = { mouse: 0.65, finger: 1.1 };
 
 /** Further right, a value has no room after its slider. */
-const lastValue = 0.75;
+const lastValue = { range: 0.8, single: 0.91 };
 
 /** A slider on the ruler. A knob moves one end, and the rest of the track moves both. */
 export function TimeTrack({ slider, ruler, isEditable, hintId, move, release }: TimeTrackProps): JSX.Element {
@@ -89,7 +89,7 @@ export function TimeTrack({ slider, ruler, isEditable, hintId, move, release }: 
   };
   const name = nameOf(slider, t);
   const needed = ruler(slider.neededMs ?? 0);
-  const isAtEnd = Math.max(high, needed) > lastValue;
+  const hasRoom = Math.max(high, needed) <= lastValue[slider.isRange ? 'range' : 'single'];
   const place = { '--low': low, '--high': high, '--needed': needed } as CSSProperties;
   return (
     <div className="network-track" style={place} {...pointing}>
@@ -118,8 +118,8 @@ export function TimeTrack({ slider, ruler, isEditable, hintId, move, release }: 
           onBlur={endKeys}
         />
       ))}
-      {!(isAtEnd && isTooShort(slider)) && (
-        <span className="network-value" data-side={isAtEnd ? 'left' : 'right'} aria-hidden="true">
+      {hasRoom && (
+        <span className="network-value" aria-hidden="true">
           {timeText(...inMs(slider))}
         </span>
       )}
