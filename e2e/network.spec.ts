@@ -31,7 +31,7 @@ test('the mouse, the keys and typed numbers each start a new cluster, and Back a
   await expect(hint).toHaveText('The election timeout must be longer than the time between heartbeats.');
   await timeout.fill('2s');
   await timeout.press('Enter');
-  await expect(fields(page, 'electionTimeout').last()).toHaveValue('2000');
+  await expect(fields(page, 'electionTimeout').last()).toHaveValue('4000');
   await expect(hint).not.toContainText('too short');
 
   await page.getByTestId('preset-slow-disks').click();

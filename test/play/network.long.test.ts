@@ -112,6 +112,12 @@ describe('a network', () => {
   });
 });
 
+it('a cluster that elects its leader only after many failed rounds opens before them', () => {
+  const raft = clusterOf(sourceNamed('raft-healthy'), entries);
+  const linesAt = (latency) => resizedCluster(raft, { network: { latency } }).parts.lines;
+  expect([linesAt([30, 60]), linesAt([60, 120])]).toEqual([['run settled', 'leader set x 1', 'run settled'], []]);
+});
+
 it.each(tabSources)('$id opens after few steps and plays, however slow its network is', (tabRun) => {
   for (const network of [{ latency: [190, 210] }, { latency: [60_000, 60_000] }, { disk: [9000, 9000], loss: 0.3 }]) {
     const { trace, refused, unreached } = perform(

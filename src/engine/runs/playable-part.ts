@@ -5,6 +5,7 @@ import { runLimits } from '../kernel/limits';
 import { begin, extend } from '../kernel/run';
 import { execute } from '../scenario/execute';
 import { readParts } from '../scenario/script';
+import { isFutile } from '../story/failed-rounds';
 import type { AnyTrace } from './any-trace';
 import type { ScenarioSource } from './registry';
 
@@ -12,8 +13,8 @@ import type { ScenarioSource } from './registry';
 const mostSteps = ({ setup }: AnyTrace): number => 200 + 20 * setup.processes.length ** 2;
 
 /**
- * Cuts a scenario of acts and `run settled` before the first command that is refused or does not come to rest soon. Such a
- * command could take seconds and then fail. The page plays on from the last line, so the user sees what goes wrong.
+ * Cuts a scenario of acts and `run settled` before the first command that is refused, or keeps failing before it comes to
+ * rest. Such a command would hide the failed rounds, or take seconds and then give up. The page plays on from the last line, so the user sees what goes wrong.
  */
 export function playablePart({ id, parts }: ScenarioSource, entry: ProtocolEntry): ScenarioSource {
   const read = readParts({ file: id, parts }, [entry]);
@@ -35,9 +36,10 @@ export function playablePart({ id, parts }: ScenarioSource, entry: ProtocolEntry
   return { id, parts: { ...parts, fields, lines: parts.lines.slice(0, lines) } };
 }
 
-function settled(start: AnyTrace, { dialect }: ProtocolEntry): AnyTrace | null {
+function settled(start: AnyTrace, { dialect, story }: ProtocolEntry): AnyTrace | null {
   const [most, until] = [start.steps.length + mostSteps(start), instant(start.head.world.now + runLimits.patience)];
   let trace: AnyTrace | null = start;
-  while (trace !== null && !dialect.isSettled(trace)) trace = trace.steps.length < most ? extend(trace, until) : null;
+  while (trace !== null && !dialect.isSettled(trace))
+    trace = trace.steps.length < most && !isFutile(trace, story) ? extend(trace, until) : null;
   return trace;
 }

@@ -1,6 +1,6 @@
 import { type ScaleLogarithmic, scaleLog } from 'd3-scale';
 import type { Ends } from '../../../engine/contract/time-settings';
-import { inMs, type Slider } from './sliders';
+import { inMs, type Slider, withEnd } from './sliders';
 
 /** From milliseconds to a share of the ruler's width. */
 export type Ruler = ScaleLogarithmic<number, number>;
@@ -49,15 +49,14 @@ export interface Move {
 }
 
 /**
- * Moves a grip as near to `wanted` as the limits and the other settings allow. One end pushes the other, and `both` keeps their
- * ratio. The slider has the value from before the move.
+ * Moves a grip as near to `wanted` as the limits and the other settings allow. `both` keeps the ratio of the ends.
+ * The slider has the value from before the move.
  */
 export function moved(slider: Slider, grip: Grip, wanted: number, ruler: Ruler): Move {
   const [low, high] = slider.value;
   const stops = stopsOf(slider, ruler);
   const valueAt = (stop: number): Ends => {
-    if (grip === 'low') return [stop, Math.max(stop, high)];
-    if (grip === 'high') return [Math.min(low, stop), stop];
+    if (grip !== 'both') return withEnd(slider, grip, stop);
     if (stop === low) return slider.value;
     return [stop, low === high ? stop : Math.max(stop, nearest(stops, (stop * high) / Math.max(low, shortestMs)))];
   };

@@ -37,7 +37,13 @@ describe('a slider', () => {
     const conflict = 'network.error.twoHeartbeats';
     expect(moved(multi.patience, 'both', 10, multi.ruler)).toEqual({ value: [100, 100], conflict });
     expect(moved(multi.heartbeat, 'both', 900, multi.ruler)).toEqual({ value: [70, 70], conflict });
-    expect(moved(raft.electionTimeout, 'high', 10, raft.ruler).value).toEqual([60, 60]);
+    expect(moved(raft.electionTimeout, 'high', 10, raft.ruler).value).toEqual([60, 120]);
+  });
+
+  it('keeps a timeout random when one end pushes the other', () => {
+    expect(moved(raft.electionTimeout, 'low', 300, raft.ruler).value).toEqual([300, 300]);
+    expect(moved(raft.electionTimeout, 'low', 1000, raft.ruler).value).toEqual([1000, 2000]);
+    expect(readTyped(raft.electionTimeout, ['50s', null], t).value).toEqual([50_000, 60_000]);
   });
 
   it('counts ticks, and follows their length', () => {

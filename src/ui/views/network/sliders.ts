@@ -61,6 +61,14 @@ export function slidersOf({ entry, setup }: Cluster, network: Network): readonly
   return [...hardware, ...own];
 }
 
+/** Sets one end, which pushes the other. A timeout then keeps the ratio of its ends, because equal ends split every vote. */
+export function withEnd({ value: [low, high], group, limits }: Slider, end: 'low' | 'high', to: number): Ends {
+  const ratio = group === 'protocol' ? high / low : 1;
+  const pushed = (value: number): number => Math.max(limits.from, Math.min(limits.to, Number(value.toFixed(3))));
+  if (end === 'low') return [to, to <= high ? high : pushed(to * ratio)];
+  return [to >= low ? low : pushed(to / ratio), to];
+}
+
 export const inMs = ({ value: [low, high], msPerUnit }: Slider): Ends => [low * msPerUnit, high * msPerUnit];
 
 /** Whether a timeout reaches into its shaded part. */

@@ -55,8 +55,11 @@ export function TimeTrack({ slider, ruler, isEditable, hintId, move, release }: 
     const knobs = [...track.querySelectorAll<HTMLElement>('[role=slider]')];
     const size = (knobs[0]?.offsetHeight ?? 0) / track.offsetWidth;
     const near = share > (low + high) / 2 ? high : low;
-    const isOnKnob = Math.abs(share - near) <= size * reach[event.pointerType === 'touch' ? 'finger' : 'mouse'];
-    const grip = isOnKnob && slider.isRange ? (share > (low + high) / 2 ? 'high' : 'low') : 'both';
+    const isFinger = event.pointerType === 'touch';
+    const isOnKnob = Math.abs(share - near) <= size * reach[isFinger ? 'finger' : 'mouse'];
+    // A finger cannot choose between knobs that touch.
+    const takesEnd = isOnKnob && slider.isRange && !(isFinger && high - low < 1.2 * size);
+    const grip = takesEnd ? (share > (low + high) / 2 ? 'high' : 'low') : 'both';
     const held = isOnKnob || (share > low && share < high) ? share : (low + high) / 2;
     drag.current = { pointer: event.pointerId, grip, from: slider, offset: endOf([low, high], grip) - held };
     track.setPointerCapture(event.pointerId);

@@ -1,6 +1,6 @@
 import type { Ends } from '../../../engine/contract/time-settings';
 import type { Translate } from '../../../engine/i18n/translator';
-import { nameOf, type Slider, unitOf } from './sliders';
+import { nameOf, type Slider, unitOf, withEnd } from './sliders';
 
 /** The texts in the fields of a slider. Null for a field that the user has not changed. */
 export type Typed = readonly [low: string | null, high: string | null];
@@ -18,11 +18,16 @@ export function readTyped(slider: Slider, typed: Typed, t: Translate): ReadTyped
   const isValid = (end: number | null): boolean =>
     end === null || (end >= from && end <= to && (!isWhole || Number.isInteger(end)));
   if (!isValid(low) || !isValid(high)) return refuse(isWhole ? 'network.error.whole' : 'network.error.number');
-  const first = low ?? Math.min(slider.value[0], high ?? Number.POSITIVE_INFINITY);
-  const value: Ends = [first, slider.isRange ? (high ?? Math.max(first, slider.value[1])) : first];
+  const value = endsOf(slider, low, high);
   if (value[0] > value[1]) return refuse('network.error.order');
   const conflict = slider.conflict(value);
   return conflict === null ? { ok: true, value } : refuse(conflict);
+}
+
+function endsOf(slider: Slider, low: number | null, high: number | null): Ends {
+  if (low === null) return high === null ? slider.value : withEnd(slider, 'high', high);
+  if (!slider.isRange) return [low, low];
+  return high === null ? withEnd(slider, 'low', low) : [low, high];
 }
 
 /** Reads `200`, `200 ms` and `0.2s`, to the microsecond. Anything else is NaN. */
