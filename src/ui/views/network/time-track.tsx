@@ -3,6 +3,7 @@ import type { Ends } from '../../../engine/contract/time-settings';
 import { useWords } from '../../../engine/i18n/use-words';
 import { endOf, type Grip, type Move, moved, type Ruler, wantedByKey } from './ruler';
 import { inMs, nameOf, type Slider, timeText, valueText } from './sliders';
+import './time-track.css';
 
 export interface TimeTrackProps {
   readonly slider: Slider;
