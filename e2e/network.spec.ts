@@ -1,3 +1,4 @@
+import { violationsIn } from './accessibility';
 import { openPage, pressInHeader, showView } from './ensemble-page';
 import { expect, type Locator, type Page, test } from './test';
 
@@ -18,6 +19,7 @@ test('the mouse, the keys and typed numbers each start a new cluster, and Back a
   await expect(page.getByTestId('open-runs')).toContainText('A cluster with 5 servers');
   await expect(latency).toHaveAttribute('aria-valuenow', '300');
   await expect(hint).toContainText('So 150 ms can be too short.');
+  expect(await violationsIn(page, { part: '[data-testid=network]' })).toEqual([]);
   await page.keyboard.press('ArrowRight');
   await opened(page);
   await expect(latency).toHaveAttribute('aria-valuenow', '350');

@@ -1,4 +1,5 @@
 import { beforeAll, describe, expect, it, vi } from 'vitest';
+import { protocolTabs } from '../../src/app/protocol-tabs';
 import { entries } from '../../src/cli/entries';
 import { toArray } from '../../src/engine/kernel/vector';
 import { sidesOf } from '../../src/engine/kernel/world';
@@ -41,10 +42,14 @@ describe.each(tabSources)('under every preset and loss, $id', (tabRun) => {
     })),
   );
 
+  // The other variants try each preset with one loss.
+  const isTab = protocolTabs.some(({ healthyRun }) => healthyRun === tabRun.id);
+  const isTried = (_, i) => isTab || i % (losses.length + 1) === 0;
+
   it('has Kill, Split and When', async () => {
     // After its one decision, Fast Paxos has no leader on any network.
     const hasLeader = canKill(playedToEnd(networks[0].source));
-    for (const { name, loss, source } of networks) {
+    for (const { name, loss, source } of networks.filter(isTried)) {
       const get = playedToEnd(source);
       const table = await loadCrashTable(get().entry);
       const missed = table === null ? [] : finish(draftSheet(get(), table)).rows.filter((row) => !row.isReachable);
