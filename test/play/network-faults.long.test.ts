@@ -83,3 +83,13 @@ it('a run that shows an answer first takes a slow link back to the latency of it
   const { links } = unhindered(perform(clusterOf(sourceOf('own', text), entries)).trace).head.world;
   expect([links[0][1], links[1][0]]).toMatchObject(Array(2).fill({ latency: [15_000, 30_000], loss: 0 }));
 });
+
+it.each([
+  ['two-phase-commit', 'all-voted'],
+  ['three-phase-commit', 'all-voted'],
+  ['tcc', 'both-frozen'],
+])('%s does not reach %s, which comes before the decision, if a timeout has decided first', async (protocol, id) => {
+  const cluster = clusterOf(sourceOf('own', `---\nprotocol: ${protocol}\n---\n`), entries);
+  const get = playedToEnd(resizedCluster(cluster, { network: { latency: [70, 80] } }));
+  expect(await get().playPoint(id)).toBe(false);
+});

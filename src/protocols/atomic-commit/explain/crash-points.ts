@@ -15,8 +15,11 @@ const preCommit: CrashPhase = { name: say('phase.preCommit'), isDecided: false }
 const doCommit: CrashPhase = { name: say('phase.doCommit'), isDecided: true };
 
 const everyone = ({ world }: Now): number => world.setup.config.participants.length;
+/** On a slow network, the coordinator can time out and decide before that. */
 const allVotedYes = (now: Now): boolean =>
-  reached(now, 'voted', { vote: 'YES' }).length === everyone(now) && sentBy(now, 'VOTE').length === everyone(now);
+  reached(now, 'voted', { vote: 'YES' }).length === everyone(now) &&
+  sentBy(now, 'VOTE').length === everyone(now) &&
+  reached(now, 'decided').length === 0;
 
 // The coordinator sends one message in each step, so a plain crash can come between two of them.
 

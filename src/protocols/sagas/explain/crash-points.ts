@@ -45,7 +45,7 @@ const points: Readonly<Record<Pattern, readonly CrashPoint<Shop>[]>> = {
       headline: say('story.point.bothFrozen.headline'),
       phase: trying,
       fault: 'crash',
-      when: (now) => reached(now, 'tried').length === services.length,
+      when: (now) => reached(now, 'tried').length === services.length && reached(now, 'cancelling').length === 0,
       isStar: true,
     },
     {

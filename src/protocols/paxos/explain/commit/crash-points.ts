@@ -25,7 +25,9 @@ export const crashTable: CrashTable<PaxosCommit> = {
       headline: say('point.allVoted.headline'),
       phase: voting,
       fault: 'crash',
-      when: (now) => reached(now, 'voted', { value: 'prepared' }).length === now.world.setup.config.participants.length,
+      when: (now) =>
+        reached(now, 'voted', { value: 'prepared' }).length === now.world.setup.config.participants.length &&
+        reached(now, 'decided').length === 0,
       isStar: true,
     },
     {
