@@ -150,7 +150,7 @@ const finishing: Part = {
   lines: [
     {
       id: 'finish.again',
-      rules: ['stays-decided'],
+      rules: ['stays-decided', 'decision-before-ack'],
       uses: ['log'],
       ends: true,
       ran: (step) => hasMessage(step) && asks(fired(step, 'stays-decided')),

@@ -1,5 +1,6 @@
 import type { EarlierImplementations } from '../../shared/earlier';
 import { keepOpen } from './coordinator';
+import { answerFromLog } from './foreign';
 import { cannotHelp, stayInDoubt } from './participant';
 import type { Common, ParticipantContext } from './state';
 import { askStates, seekBackup } from './termination';
@@ -14,6 +15,8 @@ export const earlierBehaviours: readonly EarlierImplementations<object, Common>[
     actions: totalFailureBlocks,
     guards: { lastCommit: () => false, lastAbort: () => false },
   },
+  // A participant that had missed the question wrote its abort, and acknowledged only the next ROLLBACK.
+  { id: 'acks-second-rollback', lastRevision: 4, actions: () => ({ answerForeign: answerFromLog }) },
 ];
 
 /** A process answered a question with its decision before that was on its disk. */

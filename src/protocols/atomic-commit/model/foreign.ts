@@ -1,11 +1,23 @@
 import type { ProcessId } from '../../../engine/kernel/ids';
 import type { Arrival, TransactionId } from './messages';
-import { decisionMessage, hearAgain, type Mine } from './participant';
+import { decisionMessage, forced, hearAgain, isDurable, type Mine } from './participant';
 import { decisionIn } from './records';
 import { because, know, post, write } from './turn';
 
-/** Answers a message about another transaction: from the log, or with an abort if this participant never voted on it. */
-export function answerForeign(turn: Mine, { from, message }: Arrival): void {
+/** Answers a message about another transaction. If it is a ROLLBACK, the acknowledgement can wait for the disk. */
+export function answerForeign(turn: Mine, arrival: Arrival): void {
+  answerFromLog(turn, arrival);
+  const { from, message } = arrival;
+  const { config, stable } = turn.context;
+  if (message.type !== 'ROLLBACK' || from !== config.coordinator) return;
+  // `hearAgain` has acknowledged an abort that is on disk. R* 1986: any other is forced first, and then acknowledged.
+  if (decisionIn(stable.log, message.tx) !== 'abort' || isDurable(turn.context, message.tx)) return;
+  if (stable !== turn.before.stable) forced(turn, 'decision-before-ack', 'abort', { tx: message.tx });
+  post(turn, from, { type: 'ACKNOWLEDGMENT', tx: message.tx }, message.tx);
+}
+
+/** Answers from the log, or with an abort if this participant never voted on the transaction. */
+export function answerFromLog(turn: Mine, { from, message }: Arrival): void {
   switch (message.type) {
     case 'QUERY-TO-COMMIT':
     case 'CanCommit':

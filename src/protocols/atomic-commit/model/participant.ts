@@ -67,7 +67,7 @@ export const isExecuted = ({ durable, tx, rulesOff }: ParticipantContext): boole
   !holds(rulesOff, 'prepared-before-yes') || hasRecord(durable.log, tx, 'redo');
 /** Whether the decision is on disk, or does not need to be. */
 export const isDecisionDurable = (knows: ParticipantContext): boolean => isDurable(knows, knows.tx);
-function isDurable(knows: ParticipantContext, tx: TransactionId | null): boolean {
+export function isDurable(knows: ParticipantContext, tx: TransactionId | null): boolean {
   const decision = decisionIn(knows.stable.log, tx);
   return decision !== null && (!mustForce(knows, decision) || decisionIn(knows.durable.log, tx) === decision);
 }

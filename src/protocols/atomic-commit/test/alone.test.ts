@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { processId } from '../../../engine/kernel/ids';
 import { alone } from '../../shared/test/alone';
 import { transactionId } from '../model/messages';
@@ -21,13 +21,31 @@ function participantOf(variant: Variant, self = 1) {
   return { ...participant, says };
 }
 
-it('a participant acknowledges the abort of an unknown transaction only once it is on disk', () => {
-  const { hear, save, says } = participantOf('presumed-commit');
-  hear(0, { type: 'ROLLBACK', tx: first });
-  expect(says()).toEqual([]);
-  save();
-  hear(0, { type: 'ROLLBACK', tx: first });
-  expect(says()).toEqual(['ACKNOWLEDGMENT']);
+describe.each(['presumed-nothing', 'presumed-commit'] as const)('%s', (variant) => {
+  it.each([
+    ['its first', []],
+    ['a later', [{ type: 'ROLLBACK', tx: first }]],
+  ] as const)('acknowledges one ROLLBACK of %s unknown transaction, once the abort is on disk', (_, earlier) => {
+    const { hear, ring, save, says, sent } = participantOf(variant);
+    for (const message of earlier) {
+      hear(0, message);
+      save();
+      says();
+    }
+    hear(0, { type: 'ROLLBACK', tx: second });
+    ring('send');
+    expect(sent()).toEqual([]);
+    save();
+    expect(says()).toEqual(['ACKNOWLEDGMENT']);
+  });
+
+  it('acknowledges a ROLLBACK that arrives while it writes the abort for another participant', () => {
+    const { hear, save, says } = participantOf(variant);
+    hear(2, { type: 'DECISION-REQUEST', tx: first });
+    hear(0, { type: 'ROLLBACK', tx: first });
+    save();
+    expect(says()).toEqual(['ROLLBACK', 'ACKNOWLEDGMENT']);
+  });
 });
 
 it.each([
