@@ -28,6 +28,7 @@ export function verbsFor(process: Process<ProtocolTypes>, world: AnyWorld, { sto
   const isWithOthers =
     new Set(sides).size === 2 && sides.filter((side) => side === sides[positionOf(world, id)]).length > 1;
   return [
+    ...(status === 'paused' ? [{ id: 'resume', deed: { type: 'resume', process: id } } as const] : []),
     isUp
       ? { id: 'crash', deed: { type: 'crash', process: id } }
       : { id: 'start', deed: { type: 'start', process: id } },

@@ -39,6 +39,15 @@ describe('the verbs of a process', () => {
     const verbs = world.processes.map((process) => verbsFor(process, world, entry)[1]?.id);
     expect(verbs).toEqual(world.processes.map(({ id }) => (reconnected.includes(id) ? 'heal' : 'isolate')));
   });
+
+  it('begin with Resume only if it is frozen', () => {
+    const world = worldAfter('pause S1\ncrash S2');
+    expect(world.processes.map((process) => verbsFor(process, world, entry)[0]?.deed)).toEqual([
+      { type: 'resume', process: 1 },
+      { type: 'start', process: 2 },
+      { type: 'crash', process: 3 },
+    ]);
+  });
 });
 
 describe('the menu of a process', () => {
