@@ -18,8 +18,8 @@ export interface Shell<P extends ProtocolTypes> {
   promptedCommands(lines: readonly string[]): readonly (string | null)[];
   /** Such a command without the remark of its author. */
   withoutRemark(command: string): string;
-  /** Says how many lines of a tutorial have not run, and how many remarks were left out. */
-  skipped(count: number, remarks: number): Sentence;
+  /** Says how many lines of a tutorial have not run, how many remarks were left out, and what may differ from the author's run. */
+  pasteNote(lines: readonly string[], counts: Readonly<Record<'skipped' | 'remarks', number>>): Sentence | null;
   /** The words that can replace the last word of a line. After a space, that word is empty. A finished word ends in a space. */
   completions(line: string, world: World<P>, user: ProcessId): readonly string[];
   screen(trace: Trace<P>, user: ProcessId): Screen;

@@ -51,7 +51,7 @@ export function shownOf(printed: readonly Printed[], memory: Memory): readonly P
 export interface Paste {
   readonly commands: readonly string[];
   readonly hasPrompts: boolean;
-  /** Null if nothing was skipped. */
+  /** Null if the lines run as they are. */
   readonly note: Sentence | null;
 }
 
@@ -62,7 +62,7 @@ export function readPaste(lines: readonly string[], shell: Seat['shell'], hadPro
   if (commands.length === 0 && !hadPrompts) return { commands: lines, hasPrompts: false, note: null };
   const skipped = lines.filter((line) => line.trim() !== '').length - commands.length;
   const remarks = commands.filter((command, i) => command !== prompted[i]).length;
-  return { commands, hasPrompts: true, note: skipped + remarks === 0 ? null : shell.skipped(skipped, remarks) };
+  return { commands, hasPrompts: true, note: shell.pasteNote(lines, { skipped, remarks }) };
 }
 
 /** What a line in a console means. */

@@ -15,7 +15,7 @@ import type { Service } from '../model/state';
 import { portsOf } from '../model/tree/members';
 import { withoutRemark } from './console/author-remark';
 import { readLine } from './console/read-line';
-import { promptedCommands } from './console/transcript';
+import { mayChangeSession, promptedCommands } from './console/transcript';
 import { stateNames } from './dialect/facts';
 import { writeRequest } from './dialect/request-words';
 import { lastKnown, tellerIn } from './overview';
@@ -28,10 +28,11 @@ export const shell: Shell<Service> = {
   read: readLine,
   promptedCommands,
   withoutRemark,
-  skipped: (count, remarks) =>
-    count === 0
-      ? { id: 'zookeeper.service.console.remarks', values: { remarks } }
-      : { id: 'zookeeper.service.console.skipped', values: { count, remarks } },
+  pasteNote(lines, { skipped, remarks }) {
+    const goesOn = mayChangeSession(lines);
+    const name = skipped > 0 ? 'skipped' : remarks > 0 ? 'remarks' : goesOn ? 'sameSession' : null;
+    return name && { id: `zookeeper.service.console.${name}`, values: { count: skipped, remarks, goesOn } };
+  },
   completions,
   screen,
 };

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { promptedCommands } from './transcript';
+import { mayChangeSession, promptedCommands } from './transcript';
 
 const zk = '[zk: localhost:2181(CONNECTED) 3]';
 
@@ -26,3 +26,28 @@ it.each([
 
 it('leaves “$ ls” to the shell if zkCli has its own prompt', () =>
   expect(promptedCommands(['$ ls /opt', `${zk} ls /`])).toEqual([null, 'ls /']));
+
+const at = (number: number, command: string): string => `[zk: localhost:2181(CONNECTED) ${number}] ${command}`;
+
+it.each([
+  [[at(2, 'ls /'), 'quit', 'bin/zkCli.sh', at(0, 'ls /')]],
+  [[at(2, 'ls /'), '    `quit`', at(1, 'ls /')]],
+  [[at(0, 'ls /'), 'quit  # ends the session', at(0, 'ls /')]],
+  [['> ls /', 'quit', 'C:\\zk\\bin>zkCli.cmd', '> ls /']],
+  [[at(2, 'ls /'), at(3, 'quit'), '$ zkCli.sh', at(0, 'ls /')]],
+])('opens a new session in %j', (lines) => {
+  expect(promptedCommands(lines).filter((command) => command !== null)).toEqual(['ls /', 'connect', 'ls /']);
+  expect(mayChangeSession(lines)).toBe(false);
+});
+
+it.each([
+  [[at(2, 'ls /'), 'In a second window:', at(0, 'ls /')], true],
+  [[at(0, 'ls /'), '^C', '$ bin/zkCli.sh -server zk2', at(0, 'ls /')], true],
+  [['> ls /', 'quit', '> ls /'], true],
+  [[at(0, 'help'), '\tquit ', at(0, 'ls /')], false],
+  [[at(0, 'hlp'), '\tquit ', at(1, 'ls /')], false],
+  [['$ zkCli.sh', at(0, 'ls /'), at(0, 'ls /'), 'quit'], false],
+])('stays in the session in %j, and has a doubt: %s', (lines, isDoubtful) => {
+  expect(promptedCommands(lines)).not.toContain('connect');
+  expect(mayChangeSession(lines)).toBe(isDoubtful);
+});

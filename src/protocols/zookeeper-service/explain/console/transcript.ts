@@ -10,15 +10,56 @@ const zkCliPrompt = /^([^\p{L}#]{0,20}?)(?:\[zk(?:shell)?[:：](?:[^[\]]|\[[^[\]
 
 const verbs: readonly string[] = [...verbNames, ...shellWords, ...fourLetterWords, ...removed.keys()];
 
-/** For each line of a tutorial, the command after its prompt, or null. */
+/** For each line of a tutorial, the command after its prompt, or null. Where the author starts zkCli again, it is `connect`. */
 export function promptedCommands(lines: readonly string[]): readonly (string | null)[] {
+  const commands = afterPrompts(lines);
+  const last = commands.findLastIndex((command) => command !== null);
+  const quits = new Set(gapsIn(lines, commands).map(({ quitAt }) => quitAt));
+  return commands.map((command, i) => (quits.has(i) || (i < last && isQuit(command)) ? 'connect' : command));
+}
+
+/** Whether a tutorial may go on in another session. It can also be a second window, while the first session stays open. */
+export const mayChangeSession = (lines: readonly string[]): boolean =>
+  gapsIn(lines, afterPrompts(lines)).some(({ isDoubtful }) => isDoubtful);
+
+const isQuit = (command: string | null): boolean => /^quit(?!\S)/.test(command ?? '');
+
+function afterPrompts(lines: readonly string[]): readonly (string | null)[] {
   const ofZkCli = lines.map((line) => afterZkCliPrompt(line.trim()));
   const hasZkCliPrompt = ofZkCli.some((command) => command !== null);
-  const commands = lines.map((line, i) => ofZkCli[i] ?? afterOtherPrompt(line.trim(), hasZkCliPrompt));
-  const last = commands.findLastIndex((command) => command !== null);
-  // The author has started zkCli again, with a new session.
-  return commands.map((command, i) => (i < last && /^quit(?!\S)/.test(command ?? '') ? 'connect' : command));
+  return lines.map((line, i) => ofZkCli[i] ?? afterOtherPrompt(line.trim(), hasZkCliPrompt));
 }
+
+/** What the lines between two commands say about the session. */
+interface Gap {
+  /** The line of a `quit` without a prompt, if zkCli has surely started again after it. */
+  readonly quitAt: number | null;
+  readonly isDoubtful: boolean;
+}
+
+function gapsIn(lines: readonly string[], commands: readonly (string | null)[]): readonly Gap[] {
+  // A four-letter word comes from another program.
+  const typed = commands.flatMap((command, i) => (command === null || readPipedWord(command) !== null ? [] : i));
+  return typed.slice(1).flatMap((to, i) => {
+    const from = typed[i] ?? 0;
+    if (/^(?:quit|close|connect)(?!\S)/.test(commands[from] ?? '')) return [];
+    const between = lines.slice(from + 1, to);
+    const [before, after] = [numberOf(lines[from]), numberOf(lines[to])];
+    // The output of `help` lists `quit` too, so that line alone proves nothing.
+    const quit = commands[from] === 'help' ? -1 : between.findLastIndex((line) => bareQuit.test(line));
+    const startsAfter = (index: number): boolean => between.slice(index + 1).some((line) => zkCliStart.test(line));
+    if (quit !== -1 && (after < before || after === 0 || startsAfter(quit)))
+      return { quitAt: from + 1 + quit, isDoubtful: false };
+    const isQuitAlone = quit !== -1 && !(after > before);
+    return { quitAt: null, isDoubtful: isQuitAlone || startsAfter(-1) || (after === 0 && before > 0) };
+  });
+}
+
+const bareQuit = /^[\s>$%`*]{0,20}quit[\s`*]{0,20}(?:(?:#|\/\/).*)?$/;
+const zkCliStart = /\bzkCli\.(?:sh|cmd)\b|^\W{0,20}zkCli(?: -|\s*$)|^\s*Welcome to ZooKeeper!/;
+
+/** zkCli counts its commands from 0. NaN if the prompt has no number. */
+const numberOf = (line = ''): number => Number(/(\d{1,9})\]\s*$/.exec(zkCliPrompt.exec(line.trim())?.[0] ?? '')?.[1]);
 
 function afterZkCliPrompt(line: string): string | null {
   const [start, before = ''] = zkCliPrompt.exec(line) ?? [];
