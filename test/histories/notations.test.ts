@@ -209,3 +209,24 @@ it.each([
 it('keeps time spans whose values look like another notation', () => {
   expect(read('# |-Wx1-|\nA 0..1 write(x, ":type :ok")').lines).toEqual(['A 0..1 write x ":type :ok"']);
 });
+
+describe('a history of another object', () => {
+  const expectedIn = (text) => readAnyHistory(text).problems.map(({ line, expected }) => [line, expected.id]);
+
+  it.each([
+    ['A: ------|q.enq(a)|--|q.enq(b)|->\nB: --|q.deq(a)|---------------->', 1],
+    ['A 0..3 write x 1\nB 1..4 dequeue q a', 2],
+    ['A: |--Wx1--|\nB:   |--inc--|', 2],
+    ['P1: W(x)1 push(a)', 1],
+  ])('is refused for that reason: %j', (text, line) =>
+    expect(expectedIn(text)).toEqual([[line, 'notation.otherObject']]),
+  );
+
+  it('is not assumed for a key or a comment with such a word', () =>
+    expect(expectedIn('A 0..3 write lock 1\nB 4..5 read lock # after pop()')).toEqual([
+      [2, 'history.expected.result'],
+    ]));
+
+  it('asks for bars, and not for time spans, in a drawing of a register', () =>
+    expect(expectedIn('A: ---|r.write(1)|--->')).toEqual([[1, 'notation.expected.bar']]));
+});

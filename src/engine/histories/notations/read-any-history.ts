@@ -2,6 +2,7 @@ import { halfWidth } from '../../text/typed-signs';
 import { historyLimits, type Operation } from '../operation';
 import { linesOf, type ReadHistory, readHistory } from '../read-history';
 import { eventRow, eventsInEdn, eventsInRows, jsonEvent } from './events';
+import { otherObjectIn } from './other-objects';
 import { readBars } from './read-bars';
 import { readCalls } from './read-calls';
 import { readTextbook } from './read-textbook';
@@ -25,6 +26,16 @@ const readers: Readonly<Record<Exclude<Notation, 'spans'>, (lines: readonly stri
 
 /** Reads a history in whichever notation it has. Only one with time spans has operations in spite of a problem. */
 export function readAnyHistory(text: string, file = ''): AnyHistory {
+  const read = readNotation(text, file);
+  if (read.notation === 'log' || read.notation === 'edn') return read;
+  const lines = linesOf(text);
+  // Without any operation, every line has been refused or skipped.
+  const unread = read.operations.length === 0 ? lines.map((_, i) => i + 1) : read.problems.map(({ line }) => line);
+  const other = otherObjectIn(lines, unread);
+  return other === null ? read : { ...read, problems: [{ ...other, file }] };
+}
+
+function readNotation(text: string, file: string): AnyHistory {
   const notation = notationOf(text) ?? 'spans';
   const unfenced = text.replace(/^\ufeff/, '').replace(/^ {0,8}(?:```|~~~)\w* *$/gm, '');
   if (notation === 'spans') return readSpans(unfenced, file);
@@ -75,7 +86,7 @@ const signs: readonly (readonly [Notation, RegExp])[] = [
   ['log', eventRow],
   ['edn', /:type[\s,]+:(?:invoke|ok|fail|info)\b|\{:(?:process|index|type|f)\s/],
   ['edn', jsonEvent],
-  ['bars', /\|<? ?[-=_]+ *[wrpgs]|[\w)?] ?[-=]+>?\||\|[wr][a-z]\d+\|/i],
+  ['bars', /\|<? ?[-=_]+ *[wrpgs]|[\w)?] ?[-=]+>?\||\|[wr][a-z]\d+\||-\| ?[a-z][\w.]{0,30}\(/i],
   ['textbook', /\b(?:write|read|put|get|set|wr|rd|w|r)(?:[_\d][\w{}]{0,6})? ?[([]|\b[wr][a-z](?:\d|=)/i],
 ];
 
