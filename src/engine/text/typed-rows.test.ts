@@ -77,3 +77,24 @@ describe('pasted rows', () => {
     expect(readRows('index 1 2\nS1 1 1').skipped).toEqual(['index 1 2']);
   });
 });
+
+describe('a table from a data frame', () => {
+  it.each([
+    'server,myid,epoch,zxid\nnorth,1.0,2.0,17.0\nsouth,2.0,2.0,19.0',
+    'server,myid,epoch,zxid\nnorth,1,2,17.0\nsouth,2,2,19.0',
+    'server;myid;epoch;zxid\nnorth;1,0;2,0;17,0\nsouth;2,0;2,0;19,0',
+    'server,zxid\nS1,8589934609.0\nS2,8589934610.0',
+    'server,1,2,3\nS1,1.0,1.0,2.0\nS2,1.0,,',
+  ])('is refused if its entries could be zxids: %j', (text) =>
+    expect(readRows(text).refused).toMatchObject({ line: 2, expected: 'rows.wholeNumbers' }),
+  );
+
+  it('can have a point in its ids and epochs', () =>
+    expect(readRows('server,myid,epoch,zxid\nnorth,1.0,2.0,17\nsouth,2.0,2.0,19')).toMatchObject({
+      refused: undefined,
+      rows: [{ id: 1, words: ['17'] }, { id: 2 }],
+    }));
+
+  it('differs from one with zxids that begin an epoch', () =>
+    expect(readRows('server,epoch,zxid\nS1,2,2.0\nS2,1,1.0').refused).toBeUndefined());
+});

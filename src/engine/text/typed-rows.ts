@@ -8,6 +8,7 @@ import { headingsIn, isCommentLine, linesIn, withNumbersAsNames } from './rows/l
 import { changesRows, changesVoters, sizesIn, standsForSeveral } from './rows/membership';
 import { isKnownName } from './rows/names';
 import { continuationIn, hasLogInWords } from './rows/partial-logs';
+import { pointedRowIn } from './rows/pointed-numbers';
 import { mostLines, splitLines } from './rows/split-lines';
 import { withTableRead } from './rows/tables';
 import type { Column } from './rows/vocabulary';
@@ -65,8 +66,10 @@ export function readRows(text: string): TypedRows {
   );
   const change = prose.find((parts) => changesRows(parts, rows));
   const hasZxids = /zxid|0x/i.test(text);
+  const read = [...rows, ...down.added].map((parts) => rowOf(parts, hasZxids));
+  const pointed = pointedRowIn(read);
   return {
-    rows: [...rows, ...down.added].map((parts) => rowOf(parts, hasZxids)),
+    rows: read,
     headings,
     skipped: all.filter(({ kind }) => kind !== 'row').map(({ parts }) => parts.source.replace(/^#+ /, '')),
     remarks: rows.flatMap(({ remarks, comment }) => [...remarks, textOf(comment)]),
@@ -74,6 +77,7 @@ export function readRows(text: string): TypedRows {
     otherVoters: prose.find((parts) => changesVoters(parts, rows)),
     refused:
       (beyond && { ...beyond, expected: 'rows.fewerLines' }) ??
+      (pointed && { ...pointed, expected: 'rows.wholeNumbers' }) ??
       (unclear && { ...unclear, expected: 'rows.rowOrComment' }) ??
       (down.unclear && { ...down.unclear, expected: 'rows.downInRow' }) ??
       (change && { ...change, expected: 'rows.changeInRows' }) ??

@@ -4,6 +4,7 @@ import { holdsEntries } from './fields';
 import { gap } from './gap';
 import { type Line, withoutMarks } from './lines';
 import { isColon, nameAt } from './names';
+import { withoutPoint } from './pointed-numbers';
 import { isFlag } from './server-marks';
 import { type Column, columnOf, isDownWord } from './vocabulary';
 
@@ -51,6 +52,7 @@ function cellsOf(line: Line, header = line): Cells {
 }
 
 const columnIn = (cell: Tokens = []): Column | null => (cell.some(isEntry) ? null : columnOf(textOf(cell)));
+const isId = ([first]: Tokens): boolean => /^\d+$/.test(withoutPoint(first?.text ?? ''));
 const isNumeric = (column: Column | null): boolean => ['myid', 'epoch', 'term', 'promised'].includes(column ?? '');
 
 /** `index | S1 | S2` or `myid 1 2 3`, above lines that begin with an index or a label. */
@@ -59,7 +61,7 @@ function serverColumns(header: Line, body: readonly Line[]): readonly Line[] | n
   const kind = columnIn(corner);
   const isName = (cell: Tokens): boolean =>
     kind === 'myid'
-      ? isWhole(cell[0])
+      ? isId(cell)
       : !['other', 'title'].includes(nameAt(cell)?.kind ?? 'other') && columnIn(cell) === null;
   if (names.length < 2 || !names.every(isName) || /\d/.test(textOf(corner))) return null;
   const hasIndexes = kind === 'index' || hasBars(header);
@@ -149,7 +151,7 @@ function namesServer(cells: Cells, columns: Columns): boolean {
     !nameOf(cell)
       .slice(3)
       .some(({ kind }) => kind === 'number');
-  return (name.length === 0 || isName(name)) && (id === undefined || isWhole(id[0]) || (id === cells[0] && isName(id)));
+  return (name.length === 0 || isName(name)) && (id === undefined || isId(id) || (id === cells[0] && isName(id)));
 }
 
 /** One cell for each column, or null. After a column of numbers, a log in the last column can contain spaces. */
@@ -195,7 +197,9 @@ function rowOf(cells: Cells, columns: Columns, labels: Cells): Tokens {
     if (i === log || i === name || text === '') return [];
     const heading = textOf(labels[i] ?? []).replace(/[ ?]/g, '');
     if (isFlag(heading)) return `(${heading}=${text})`;
-    return isNumeric(columns[i] ?? null) && isEntry(cells[i]?.[0]) ? `(${columns[i]}=${text})` : `(${text})`;
+    return isNumeric(columns[i] ?? null) && isEntry(cells[i]?.[0])
+      ? `(${columns[i]}=${columns[i] === 'promised' ? text : withoutPoint(text)})`
+      : `(${text})`;
   });
   const label = columns[log] !== 'log' && isEntry(cells[log]?.[0]) ? 'zxid=' : '';
   const first = name === -1 && nameAt(cells[0] ?? []) !== null && log > 0 ? 0 : name;
