@@ -26,7 +26,7 @@ test('on a phone, two taps lead to the lesson on each protocol, and every part h
     await list.getByRole('link', { name: title }).click();
     await expect(heading(page)).toHaveText(title, loaded);
   }
-  for (const name of ['Course', 'Practise', 'Teach', 'Check', 'Play']) {
+  for (const name of ['Course', 'Practise', 'Teach', 'Checkers', 'Play']) {
     await page.getByRole('link', { name, exact: true }).last().click();
     const present = page.locator('.header-sections [aria-current]').last();
     await expect(present).toHaveText(name, loaded);

@@ -32,7 +32,7 @@ test('a link to a run shows that run from each kind of screen, and Back returns'
 test('the address follows from Course to Check, and Escape leads back', async ({ page }) => {
   await page.goto('/#course');
   await pressInHeader(page, 'open-check');
-  await expectScreen(page, '#check', 'Check', 'Check');
+  await expectScreen(page, '#check', 'Checkers', 'Checkers');
   await page.keyboard.press('Escape');
   await expectScreen(page, '#course', 'How computers agree', 'Course');
 });
@@ -41,7 +41,7 @@ test('Practise, Homework and Real logs keep their address and title through a re
   const screens = [
     ['#homework', 'Homework', 'Teach'],
     ['#practise=all', 'Practise', 'Practise'],
-    ['#logs', 'Real logs', 'Check'],
+    ['#logs', 'Real logs', 'Checkers'],
   ];
   for (const screen of screens) {
     await page.goto(`/${screen[0]}`);

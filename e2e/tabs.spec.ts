@@ -109,7 +109,9 @@ for (const [name, device] of Object.entries({ upright, sideways }))
         .evaluateAll((all) => all.map((each) => each.getBoundingClientRect()).map(({ y, height }) => y + height / 2));
       expect(middles.filter((y, i) => middles.findIndex((other) => Math.abs(other - y) < 4) === i)).toHaveLength(2);
       await tapInSight(page.getByTestId('open-menu'));
-      await expect(page.getByTestId('menu')).toContainText('ShareWorkbenchKey2 branchesAsk meCheck every run');
+      await expect(page.getByTestId('menu')).toContainText(
+        'ShareWorkbenchLegend2 branchesAsk meModel-check this cluster',
+      );
       await tapInSight(page.getByTestId('open-menu'));
       await expect(page.getByTestId('menu')).toHaveCount(0);
       for (const count of [4, 3]) {

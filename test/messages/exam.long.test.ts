@@ -40,7 +40,7 @@ describe('a blank', () => {
     ],
     ['commits #2', ['protocol: raft', 'S5 set x 1'], ['AppendEntries, term 1, commit 2']],
     ['Vote: no, term 1', ['protocol: raft', 'S5 set x 1'], ['voted S1', 'voted S5']],
-    ['Appended #2, term 1', ['protocol: raft', 'S5 set x 1'], []],
+    ['AppendEntries: success #2, term 1', ['protocol: raft', 'S5 set x 1'], []],
     ['Accept 2: x', paxos, ['must take x: highest report', 'Accepted 2: x', 'learns x', 'answers x']],
     ['Accepted 1: x', ['protocol: fast-paxos', 'P2 propose x'], ['learns x', 'answers x']],
     ['Accept 5: x, #1', ['protocol: multi-paxos; servers: 5', 'S5 propose x'], ['Accepted 5, #1', '#1 chosen: x']],

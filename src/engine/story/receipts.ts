@@ -82,4 +82,10 @@ export function tagOf({ heard, fate }: Pick<Receipt, 'heard' | 'fate'>): Tag | n
 
 export const fateText = ({ type, ...values }: Fate): Sentence => ({ id: `story.fate.${type}`, values });
 
+/** The value or the error of an answer. An error is in words, unless it has a name in a real system, such as NONODE. */
+export const answerDetail = ({ heard, answer }: Pick<Receipt, 'heard' | 'answer'>): Sentence => ({
+  id: heard === 'refused' ? 'story.refusal' : 'story.plain',
+  values: { text: answer },
+});
+
 export const heardText = (heard: Heard): Sentence => ({ id: `story.heard.${heard}`, values: {} });

@@ -6,7 +6,7 @@ import type { Instant, ProcessId } from '../../engine/kernel/ids';
 import { processOf } from '../../engine/kernel/world';
 import type { AnyTrace } from '../../engine/runs/any-trace';
 import { type Outage, outageOf, outageText } from '../../engine/story/outage';
-import { heardText, lastCallOf, lastReceipts, tagOf } from '../../engine/story/receipts';
+import { answerDetail, heardText, lastCallOf, lastReceipts, tagOf } from '../../engine/story/receipts';
 import type { Telling } from '../../engine/story/telling';
 
 /** All that the client shows at one step. */
@@ -59,7 +59,9 @@ function lastCalls(past: AnyTrace, entry: ProtocolEntry, clients: readonly Proce
 
 /** What the client has heard, with the value or the error. */
 export const answerText = ({ heard, answer }: Receipt, t: Translate): string =>
-  answer ? t('story.client.pair', { name: t(heardText(heard)), value: answer }) : t(heardText(heard));
+  answer
+    ? t('story.client.pair', { name: t(heardText(heard)), value: t(answerDetail({ heard, answer })) })
+    : t(heardText(heard));
 
 /** A whole receipt in one line, for the list and for a screen reader. */
 export function describeReceipt(receipt: Receipt, t: Translate): string {

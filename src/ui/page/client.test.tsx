@@ -3,6 +3,7 @@ import { createTranslator } from '../../engine/i18n/translator';
 import { WordsContext } from '../../engine/i18n/use-words';
 import { createPage } from '../../state/page/create-page';
 import { playerOf } from '../../state/player/player-fixture';
+import { answerText } from '../client/client-facts';
 import { placeReceipts, spreadOut } from '../client/place-receipts';
 import { tripsSince } from '../client/trips';
 import { clientDesigns } from '../layout/client-designs';
@@ -45,6 +46,13 @@ it('keeps the newest three receipts, and on a phone one', () => {
   const lines = ['/a', '/b', '/c', '/d'].map(write).join('; ');
   expect(drawn(lines)).toBe('Client|create /b|OK|create /c|OK|create /d|OK');
   expect(drawn(lines, { kind: 'phone' })).toBe('Client|create /d|OK');
+});
+
+it('says the reason of a refusal in words', () => {
+  const t = createTranslator('en');
+  const texts = ['LOST', 'NOTLEADER'].map((answer) => answerText({ heard: 'refused', answer }, t));
+  expect(texts).toEqual(['refused: overwritten', 'refused: not the leader']);
+  expect(answerText({ heard: 'ok', answer: 'LOST' }, t)).toBe('OK: LOST');
 });
 
 it('leaves out an error that has no room', () => {

@@ -95,7 +95,7 @@ it('a Raft entry and its answer have the same index in their names', () => {
     const [{ parcel }] = inFlight(world).toSorted((a, b) => b.id - a.id);
     return entry.portrait.label(parcel.message, world.setup).values.name;
   });
-  expect(names).toEqual(['AppendEntries #2', 'Appended #2']);
+  expect(names).toEqual(['AppendEntries #2', 'AppendEntries: success #2']);
 });
 
 it('a request for a vote has its name and a tail, even if it will change nothing', () => {

@@ -2,7 +2,7 @@ import type { Receipt } from '../../contract/receipt';
 import { rewind, stepAt } from '../../kernel/run';
 import { at, slice } from '../../kernel/vector';
 import { nameIn } from '../../kernel/world';
-import { fateText, heardText, receiptOf, tagOf } from '../../story/receipts';
+import { answerDetail, fateText, heardText, receiptOf, tagOf } from '../../story/receipts';
 import type { Telling } from '../../story/telling';
 import { durationText } from '../../text/duration-text';
 import type { StepRange } from '../step-range';
@@ -42,7 +42,7 @@ function receiptLine({ trace, words }: ReportedRun, receipt: Receipt): RichText 
     request: words(name),
     name: nameIn(trace, target),
     step: String(askedAt + 1),
-    heard: answer ? words('export.report.aside', { text: heard, aside: answer }) : heard,
+    heard: answer ? words('export.report.aside', { text: heard, aside: words(answerDetail(receipt)) }) : heard,
     fate: fate === null ? 'none' : words(fateText(fate)),
   });
   return [{ text, isBold: tagOf(receipt)?.isRed === true }];

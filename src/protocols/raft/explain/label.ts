@@ -6,7 +6,13 @@ import type { RaftMessage } from '../model/messages';
 export const messageName = (message: RaftMessage): string =>
   'granted' in message
     ? `${message.type === 'Vote' ? 'Vote' : 'PreVote'}: ${message.granted ? 'yes' : 'no'}`
-    : message.type;
+    : (replyNames[message.type] ?? message.type);
+
+/** The paper has one reply to AppendEntries, with the field `success`. */
+const replyNames: Partial<Record<RaftMessage['type'], string>> = {
+  Appended: 'AppendEntries: success',
+  Refused: 'AppendEntries: failure',
+};
 
 /** Every label has the term of its message. A request and its answer name the same place in the log. */
 export function label(message: RaftMessage): MessageLabel {

@@ -39,7 +39,7 @@ test('a rule that was just turned off shows its counterexample next to the rule 
   await expect(page.getByTestId('run-2')).toContainText('The end.');
   await page.goBack();
   await expect(page.getByTestId('play-found')).toBeVisible();
-  await expect(page).toHaveTitle('Check – Ensemble');
+  await expect(page).toHaveTitle('Checkers – Ensemble');
   await page.getByRole('button', { name: 'Rules', exact: true }).click();
   await page.getByTestId('rule-prepared-before-yes').getByRole('button').click();
   await page.getByTestId('play-found').click({ timeout: 60_000 });
