@@ -30,9 +30,9 @@ const longValue = 'w'.repeat(12);
 const threePhase = (variant) => `protocol: three-phase-commit; config: {variant: ${variant}}`;
 const diesAfter = (answer) => `C transfer 10; run until P1 sends ${answer}; crash C`;
 const cases = [
-  ['servers: 5', 'crash S5', 'best', 'S3: id 4 > 3; same epoch, same zxid'],
-  ['servers: 3', 'crash S3', 'counted', 'S1: id 2 > 1; same epoch, same zxid'],
-  ['servers: 3; clients: 2', 'crash S3', 'serving', 'S1: id 2 > 1; same epoch, same zxid'],
+  ['servers: 5', 'crash S5', 'best', 'S3: S4 > S3; by id, all else equal'],
+  ['servers: 3', 'crash S3', 'counted', 'S1: S2 > S1; by id, all else equal'],
+  ['servers: 3; clients: 2', 'crash S3', 'serving', 'S1: S2 > S1; by id, all else equal'],
   ['servers: 5', missedWrite, 'best', 'S4: zxid (same epoch) 1.1 (S3) > 0.0 (S4)'],
   [
     'protocol: raft',
@@ -148,7 +148,7 @@ it('a paused picture has the answer of a service above its grown card', () => {
 
 describe('the cause of a vote', () => {
   const election = () => stoppedAt('servers: 5', 'crash S5', 'best');
-  const spoken = 'aria-label="The reason of S3: id 4 &gt; 3 (same epoch, same zxid)"';
+  const spoken = 'aria-label="The reason of S3: S4 &gt; S3 (by id, all else equal)"';
 
   it.each([false, true])('shows on the page and on paper, unless a question is open: %s', (value) => {
     const { player, scene } = election();

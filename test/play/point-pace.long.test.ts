@@ -31,6 +31,17 @@ it.each(kinds)('each point of %s ends within 25 seconds, with true sentences and
   }
 });
 
+it('names the chosen value, which need not be that of the dead proposer', async () => {
+  const player = idleCluster('paxos');
+  pressButton((await timedPoint(player, 'one-acceptor')).state, 'restore');
+  player.getState().toEnd();
+  pressButton(player.getState(), 'kill');
+  player.getState().toEnd();
+  expect(textsOf(quickRun(player.getState()).keys)).toEqual(
+    expect.arrayContaining([expect.stringContaining('wanted y'), 'P1 loses power just after x is chosen.']),
+  );
+});
+
 describe('the election after a point', () => {
   it('takes one sentence from the second point on', async () => {
     const player = idleCluster('zookeeper', { size: 5 });

@@ -2,7 +2,7 @@ import type { ProcessId } from '../kernel/ids';
 import type { Sentence } from '../kernel/sentence';
 import type { Token } from './story';
 
-/** What a decision rests on, such as "id 4 > 3". It shows while later steps happen, so it must not describe a passing state. */
+/** What a decision rests on, such as "S4 > S3, by id". It shows while later steps happen, so it must not describe a passing state. */
 export interface Cause {
   /** The process whose card shows it. */
   readonly process: ProcessId;

@@ -1,7 +1,7 @@
 import type { Act } from '../kernel/act';
 import type { InFlight } from '../kernel/agenda';
 import type { MessageId, ProcessId, RequestId } from '../kernel/ids';
-import type { ProtocolTypes } from '../kernel/protocol';
+import type { Facts, ProtocolTypes } from '../kernel/protocol';
 import type { Sentence } from '../kernel/sentence';
 import type { Step, Trace } from '../kernel/trace';
 import type { Process, World } from '../kernel/world';
@@ -35,6 +35,8 @@ export interface CrashPoint<P extends ProtocolTypes = ProtocolTypes> {
    * the `count` of disks that have the request, and one other `holder`.
    */
   readonly headline?: Sentence;
+  /** More values for the headline, as they are just after the fault. */
+  headlineValues?(past: Trace<P>): Facts;
   /** Neighbours in one phase have the same object. */
   readonly phase: CrashPhase;
   /** `die` cuts the power, which also loses the messages on their way. `cut` isolates the participant that Split would. */

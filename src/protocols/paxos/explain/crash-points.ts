@@ -42,6 +42,8 @@ export const crashTable: CrashTable<Paxos> = {
       id: 'chosen',
       name: say('point.chosen'),
       headline: say('point.chosen.headline'),
+      // It need not be the value that the victim wanted.
+      headlineValues: (past) => ({ value: chosenIn(past)?.value ?? '' }),
       phase: chosen,
       fault: 'die',
       when: (now) => isEnough(now.world.setup.config, 'accept', acceptedBy(now)),

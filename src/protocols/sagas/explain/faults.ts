@@ -1,7 +1,7 @@
 import { nameIn, processOf, type World } from '../../../engine/kernel/world';
 import type { Wait } from '../../shared/faults/wait';
 import type { Faults } from '../../shared/faults/with-faults';
-import { dueCalls, orderService, type Shop, services } from '../model/state';
+import { dueCalls, orderService, recordOf, type Shop, services } from '../model/state';
 import { diskOf, obstacleTo, say, stateOf } from './situation';
 import { timeouts } from './timeouts';
 
@@ -20,13 +20,20 @@ function waitIn(world: World<Shop>): Wait | null {
 function waitForCaller(world: World<Shop>): Wait {
   const who = services.filter((id) => processOf(world, id)?.status === 'up' && diskOf(world, id).frozen > 0);
   const wait: Wait = { who, awaited: [orderService], missing: 1, wants: 'outcome' };
-  const [open] = diskOf(world, orderService).calls;
-  if (who.length > 0 || open === undefined) return wait;
-  const values = { order: open.call.order, name: nameIn(world, orderService) };
+  const orders = diskOf(world, orderService).calls.map(({ call }) => call.order);
+  const order = orders.find((each) => !isComplete(world, each)) ?? orders[0];
+  if (who.length > 0 || order === undefined) return wait;
+  const values = { order, name: nameIn(world, orderService) };
+  const id = isComplete(world, order) ? 'story.inOutbox' : 'story.waits';
   const sentences = {
-    says: say('story.waits', values),
-    because: say('story.waits.because', values),
-    reason: say('story.waits.reason', values),
+    says: say(id, values),
+    because: say(`${id}.because`, values),
+    reason: say(`${id}.reason`, values),
   };
   return { ...wait, who: services, sentences };
 }
+
+/** With an outbox, the order has committed first. So nothing is left to decide once every service has done its part. */
+const isComplete = (world: World<Shop>, order: number): boolean =>
+  world.setup.config.pattern === 'outbox' &&
+  services.every((id) => recordOf(diskOf(world, id), order)?.state === 'applied');

@@ -124,7 +124,10 @@ const namingCall: readonly Milestone[] = ['empty', 'late', 'repeated', 'retried'
 /** Any milestone of a step can begin a chapter. */
 function chapterAt(past: Past<Shop>, step: StepIndex): Sentence | null {
   const opening = milestonesAt(past, step).findLast((each) => chapters.some((name) => name === each.milestone));
-  return opening === undefined ? null : say(`milestone.${opening.milestone}.name`);
+  if (opening === undefined) return null;
+  // TCC has committed nothing that it could compensate.
+  const isCancel = opening.milestone === 'cancelling' && past.setup.config.pattern === 'tcc';
+  return say(isCancel ? 'story.chapter.cancelling' : `milestone.${opening.milestone}.name`);
 }
 
 export function milestoneClaim(

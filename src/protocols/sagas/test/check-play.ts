@@ -62,6 +62,9 @@ const hasFree = ({ disk, free }) => disk.free === free;
 const hasNoCall = ({ shop }) => shop.calls.length === 0;
 const waitsForShop = ({ shop, named, order }) =>
   !isRunning(named) && shop.calls.some(({ call }) => call.order === order);
+const isOnlyInOutbox = (facts) =>
+  waitsForShop(facts) && facts.past.setup.config.pattern === 'outbox' && allAre('applied')(facts);
+const isUnfinished = (facts) => waitsForShop(facts) && !isOnlyInOutbox(facts);
 const arrivals = ({ past, named, order }, ...types) =>
   toArray(past.steps).filter((step) => {
     const message = arrivalIn(step)?.message;
@@ -79,9 +82,12 @@ const checks = {
   dies: ({ past, step, named, count }) =>
     !isRunning(named) && worldAt(past, step - 1).processes[named.id].pending.length === count,
   'dies.because': isRule,
-  waits: waitsForShop,
-  'waits.because': waitsForShop,
-  'waits.reason': waitsForShop,
+  waits: isUnfinished,
+  'waits.because': isUnfinished,
+  'waits.reason': isUnfinished,
+  inOutbox: isOnlyInOutbox,
+  'inOutbox.because': isOnlyInOutbox,
+  'inOutbox.reason': isOnlyInOutbox,
   begun: hasStatus('pending'),
   'why.begun': ({ shop, pattern }) => shop.calls.every(({ call }) => call.type === (pattern === 'saga' ? 'Do' : 'Try')),
   applied: hasRecord('applied'),

@@ -39,6 +39,14 @@ it.each(['saga', 'tcc', 'outbox'])('a service that the newest order has not reac
   expect(shownStateAt(head.world, diagrams(setup)[1], account.id)).toBe('idle');
 });
 
+it.each([
+  ['isolate A; run 11ms', 'story.waits'],
+  ['run 11ms', 'story.inOutbox'],
+])('says that an order in the outbox waits only if a service lacks it: %s', (wait, id) => {
+  const { says } = last(tell(runOf('outbox', `O order 1; ${wait}; crash O; run 1s`), entries[0].story).scenes).claim;
+  expect(says).toEqual(say(id, { order: 1, name: 'O' }));
+});
+
 it('says that an order waits for its dead service, which does not seem to commit it after the restart', () => {
   const crash = 'O order 2; run until A receives Do; crash O; run settled';
   const { says, because } = last(tell(runOf('saga', crash), entries[0].story).scenes).claim;

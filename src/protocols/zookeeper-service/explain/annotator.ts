@@ -13,7 +13,7 @@ import type { ServerStep } from '../../zookeeper/explain/annotator/server-step';
 import type { ZooKeeper } from '../../zookeeper/model/state';
 import type { Service } from '../model/state';
 import { giveaways } from './giveaways';
-import { hasLost, ownerOf, withoutZeros } from './overview';
+import { hasLost, ownerOf, placeOfSession, withoutZeros } from './overview';
 import { portrait } from './portrait';
 import { recipeIn, say, shown } from './story/say';
 
@@ -65,9 +65,13 @@ function valuesOf(context: ServiceStep, facts: Facts): Facts {
   const values = portrait.readable(facts, context.trace);
   if (typeof facts.session !== 'string') return values;
   const paths = Array.isArray(facts.paths) ? facts.paths.map(withoutZeros) : [];
+  const world = context.before();
+  const owner = ownerOf(world, facts.session);
+  const client = world.processes.find(({ id }) => nameIn(world, id) === owner);
   return {
     ...values,
-    owner: ownerOf(context.before(), facts.session),
+    owner,
+    which: placeOfSession(client, facts.session),
     paths: paths.join(', '),
     count: paths.length,
   };

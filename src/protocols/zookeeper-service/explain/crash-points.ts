@@ -16,7 +16,7 @@ const ofServers = (progress: Progress<Service>): Progress<ZooKeeper> =>
 /** ZooKeeper's points, which must not see the clients. */
 export const crashTable: CrashTable<Service> = {
   request: ensemble.request,
-  points: ensemble.points.map((point) => ({
+  points: ensemble.points.map(({ headlineValues: _, ...point }) => ({
     ...point,
     when: (progress) => point.when(ofServers(progress)),
     delays: (packet, progress) =>

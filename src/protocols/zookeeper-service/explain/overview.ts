@@ -64,6 +64,14 @@ export function sessionOf(world: World<Service>, process: Process<Service> | und
   return { state: isClosing ? 'closed' : 'expired' };
 }
 
+/** What a session is to its client. It is `unknown` if the client has none, for example because the answer never reached it. */
+export function placeOfSession(owner: Process<Service> | undefined, session: unknown): 'own' | 'earlier' | 'unknown' {
+  if (owner === undefined) return 'own';
+  const client = lastKnown(owner);
+  if (client?.session == null) return 'unknown';
+  return client.session !== session ? 'earlier' : client.state === 'Expired' ? 'unknown' : 'own';
+}
+
 /** Whether a client no longer has what it holds, because its session or its znode is gone. It may not know that. */
 export function hasLost(world: World<Service>, process: Process<Service>): boolean {
   const { state } = sessionOf(world, process);

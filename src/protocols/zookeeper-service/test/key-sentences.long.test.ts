@@ -75,6 +75,11 @@ it.each([
   ['servers: 3; observers: 1', '', 'S2 beats S1 in the vote: equal logs, larger id.'],
   ['servers: 3; config: {variant: paper}', '', 'S2 gains votes. Here, only the larger id counts.'],
   ['servers: 3', 'crash S2; S3 create /a; run settled; start S2', 'S1 beats S2 in the vote: newer log.'],
+  [
+    'servers: 3',
+    'S3 create /a; run settled; crash S3; run settled; wipe S3; start S3; run settled',
+    'S3 beats S1 in the vote: zxid 2.0, which is no write.',
+  ],
   ['servers: 3', 'S3 create /a', 'S3 dies, and leaves a write unanswered.'],
   ['servers: 3; clients: {A: {}}', '', 'A has lost its connection, but not its session.'],
   ['servers: 5; clients: {C1: {start: later, shuffle: off}}', 'start C1; run settled', election[0]],

@@ -14,10 +14,10 @@ export const checkCauses = (play, serversIn) =>
     const compare = (a, b) => {
       const row = (title, key, text = String) =>
         a[key] > b[key] && `${title} ${text(a[key])} (${favourite}) > ${text(b[key])} (${name(b.leader)})`;
-      const byId = (note) => a.leader > b.leader && `id ${a.leader} > ${b.leader}; ${note}`;
+      const byId = (note) => a.leader > b.leader && `${favourite} > ${name(b.leader)}; ${note}`;
       if (world.setup.config.variant === 'paper') return byId('only the id counts');
       if (a.peerEpoch !== b.peerEpoch) return row('epoch (counts first)', 'peerEpoch');
-      return a.zxid === b.zxid ? byId('same epoch, same zxid') : row('zxid (same epoch)', 'zxid', shortZxid);
+      return a.zxid === b.zxid ? byId('by id, all else equal') : row('zxid (same epoch)', 'zxid', shortZxid);
     };
     return winners.flatMap((winner) => votesOf(own).map((vote) => compare(winner, vote)));
   });

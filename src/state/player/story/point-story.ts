@@ -55,8 +55,13 @@ function withElection(keys: readonly KeyScene[], { trace }: PlayedPoint, state: 
 }
 
 function headlineValues(played: PlayedPoint): Facts {
-  const { world, victim, start } = played;
+  const { world, victim, start, point, trace } = played;
   const holders = world.processes.filter((each) => start.table.stateOf(each, played, null) === 'saved');
   const holder = holders.find(({ id }) => id !== victim)?.id ?? victim;
-  return { name: nameIn(world, victim), holder: nameIn(world, holder), count: holders.length };
+  return {
+    name: nameIn(world, victim),
+    holder: nameIn(world, holder),
+    count: holders.length,
+    ...point.headlineValues?.(trace),
+  };
 }

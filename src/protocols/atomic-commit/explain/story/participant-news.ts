@@ -6,7 +6,7 @@ import { isRunning, nameIn, processOf } from '../../../../engine/kernel/world';
 import { unusual } from '../../../shared/key-sentences';
 import { about } from '../../../shared/story';
 import { transactionId } from '../../model/messages';
-import { type CommitProcess, isInDoubt } from '../../model/processes';
+import { type CommitProcess, isInDoubt, stableOf } from '../../model/processes';
 import { hasRecord } from '../../model/records';
 import type { AtomicCommit } from '../../model/state';
 import { chapter, claimOf, ifAllSaidYes, waitsForOthers, whatIf } from './claim';
@@ -76,7 +76,7 @@ function kindOf(past: CommitPast, reached: Milestone, before: readonly Milestone
   for (const rule of rules.keys()) if (kindOfRule[rule] !== undefined) return kindOfRule[rule];
   const arrival = arrivalIn(choice);
   const mine = before.filter(({ process }) => process === reached.process).map(({ milestone }) => milestone);
-  const isDecision = decisions.includes(arrival?.message.type ?? '');
+  const isDecision = decisionMessages.includes(arrival?.message.type ?? '');
   if (!isDecision && mine.includes('backupElected')) return 'leads';
   if (arrival?.from !== past.setup.config.coordinator && !before.some(({ milestone }) => milestone === 'backupElected'))
     return 'peer';
@@ -84,7 +84,7 @@ function kindOf(past: CommitPast, reached: Milestone, before: readonly Milestone
   const isUnlocked = rulesIn(at(past.steps, reached.step)).has('lock-released');
   return isUnlocked || reached.milestone === 'committed' ? 'told' : 'untouched';
 }
-const decisions: readonly string[] = ['COMMIT', 'doCommit', 'ROLLBACK', 'Abort'];
+const decisionMessages: readonly string[] = ['COMMIT', 'doCommit', 'ROLLBACK', 'Abort'];
 
 interface Circumstances extends Pick<Claim, 'source'> {
   readonly from: ProcessId | null;
@@ -148,6 +148,11 @@ function unaskedIn(
     .filter((id) => !underWay(world).some(({ to, message }) => to === id && 'change' in message));
 }
 
+/** Whether the decision is on its way to a participant that has missed the question, or to its disk. */
+const isAboutToAbort = ({ head: { world } }: CommitPast, { tx }: Course, id: ProcessId): boolean =>
+  hasRecord(stableOf(processOf(world, id) as CommitProcess).log, tx, 'abort') ||
+  underWay(world).some(({ to, message }) => to === id && message.tx === tx && decisionMessages.includes(message.type));
+
 /** The result, if the last acknowledgement has come from a participant that was never asked. */
 export const lateResult = (past: CommitPast, course: Course): Claim | null =>
   unaskedIn(past, course, 'aborted').length > 0 ? finish(past, course) : null;
@@ -159,7 +164,7 @@ function finish(past: CommitPast, course: Course): Claim | null {
   const { participants, coordinator } = config;
   const decisions = new Map(decisionsIn(course));
   for (const id of unaskedIn(past, course, 'aborted')) decisions.set(id, 'abort');
-  const unasked = unaskedIn(past, course, 'idle');
+  const unasked = unaskedIn(past, course, 'idle').filter((id) => !isAboutToAbort(past, course, id));
   const decided = participants.filter((id) => decisions.has(id));
   const open = participants.filter((id) => !decisions.has(id));
   const [decision, ...others] = new Set(decided.map((id) => decisions.get(id)));

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { last } from '../../../../engine/kernel/vector';
+import { last, toArray } from '../../../../engine/kernel/vector';
 import { shownStateAt } from '../../../../engine/story/state-changes';
 import { tell } from '../../../../engine/story/telling';
 import { diagrams } from '../../explain/diagrams';
@@ -38,6 +38,15 @@ it('shows and announces the abort that reaches it later', () => {
   const trace = secondTransfer(twoPhase, `${missed}; heal; run settled`);
   expect(lookOfP3(trace)).toEqual({ card: 'aborted', disk: 'abort', state: 'aborted' });
   expect(headline(trace).says).toMatchObject(say('claim.all.abort', { whoCount: 3 }));
+});
+
+it.each([1, 2, 3, 4])('announces the end only once if the abort is on its way to those not asked: seed %i', (seed) => {
+  const trace = secondTransfer(
+    `${twoPhase}, seed: ${seed}, config: {variant: presumed-commit}`,
+    'C transfer 10; run until C sends QUERY-TO-COMMIT; crash C; run 100ms; start C; run 300ms',
+  );
+  const ends = toArray(tell(trace, story).scenes).filter(({ claim }) => claim.kind === 'all.abort');
+  expect(ends.map(({ claim }) => claim.says.values.whoCount)).toEqual([3]);
 });
 
 it.each([

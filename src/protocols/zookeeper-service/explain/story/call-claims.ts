@@ -1,4 +1,5 @@
 import { type ProcessId, type RequestId, requestId } from '../../../../engine/kernel/ids';
+import { mapEntries } from '../../../../engine/kernel/persistent-map';
 import type { Facts } from '../../../../engine/kernel/protocol';
 import { actorOf } from '../../../../engine/kernel/run';
 import { at } from '../../../../engine/kernel/vector';
@@ -16,7 +17,16 @@ import { isStandalone } from '../../model/tree/members';
 import { type Asked, askedBy, verbOf } from '../call-text';
 import { staleReads } from '../history/consistency';
 import { operationsIn } from '../history/operations';
-import { areLinked, canCommit, clipped, isServed, type Milestone, shortPath, withoutZeros } from '../overview';
+import {
+  areLinked,
+  canCommit,
+  clipped,
+  isServed,
+  type Milestone,
+  sessionOf,
+  shortPath,
+  withoutZeros,
+} from '../overview';
 import { inVainClaim, linesUpWithOthers, startedTogether } from './crowds';
 import { clientIn, type Event, lastBefore, reaches, told } from './event';
 import { fenceClaim } from './fencing';
@@ -100,6 +110,7 @@ function callsAtOnce({ past, step, actor }: Event): readonly Words[] {
 const blockedWays: readonly string[] = [
   'offline',
   'unanswered',
+  'sessionOver',
   'readOnly',
   'noMajority',
   'leaderGone',
@@ -114,7 +125,11 @@ function wayOf(event: Event, { type, effect, watch }: Asked): string {
   if (type === 'connect' || type === 'reconnect' || type === 'updateServerList') return type;
   if (client === null || !isConnected(client)) return 'offline';
   const server = serverOf(processOf(event.world, client.server ?? event.actor));
-  if (server === null || !isServed(event.world, processOf(event.world, event.actor))) return 'unanswered';
+  const process = processOf(event.world, event.actor);
+  if (server === null || !isServed(event.world, process)) return 'unanswered';
+  // The server has closed the connection, and the client has yet to notice.
+  if (![...mapEntries(servingOf(server).links)].some(([, { stream }]) => stream?.client === event.actor))
+    return sessionOf(event.world, process).state === 'expired' ? 'sessionOver' : 'unanswered';
   if (type === 'closeSession') return 'close';
   if (servingOf(server).mode === 'readOnly' && (effect === 'writes' || type === 'sync')) return 'readOnly';
   if (type === 'addWatch') return 'lasting';

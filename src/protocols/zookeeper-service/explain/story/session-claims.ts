@@ -10,7 +10,7 @@ import { shortZxid } from '../../../zookeeper/model/zxid';
 import { hasEnded } from '../../model/client/state';
 import { servingOf } from '../../model/server/turn';
 import { clientsIn, serverOf, serversIn } from '../../model/servers-only';
-import { canCommit, clipped, lastKnown, ownerOf, sessionOf, shortPath } from '../overview';
+import { canCommit, clipped, ownerOf, placeOfSession, sessionOf, shortPath } from '../overview';
 import { clientIn, type Event, lastBefore, told } from './event';
 import type { Claim } from './kinds';
 import { whatIf } from './offer';
@@ -73,8 +73,8 @@ export function sessionEndClaim(event: Event, milestone: 'sessionExpired' | 'ses
   const name = nameOfOwner(event, facts.session);
   const owner = clientsIn(event.world).find(({ id }) => nameIn(event.world, id) === name);
   const more = { actor: owner?.id ?? null, about: about(owner?.id ?? event.actor) };
-  const known = lastKnown(owner);
-  const isEarlier = owner !== undefined && (known?.session !== facts.session || known?.state === 'Expired');
+  const which = placeOfSession(owner, facts.session);
+  const isEarlier = which === 'earlier';
   if (milestone === 'sessionExpired') {
     const values = {
       name,
@@ -87,7 +87,7 @@ export function sessionEndClaim(event: Event, milestone: 'sessionExpired' | 'ses
     const isWrite = server !== null && mapGet(server.tree.sessions, String(facts.session)) !== undefined;
     if (isWrite && !canCommit(event.world, server))
       return told(event, 'cannotExpire', { client: name }, { terms: [say('term.expiry')] });
-    if (isEarlier) return told(event, 'earlierExpired', { name }, more);
+    if (which !== 'own') return told(event, 'earlierExpired', { name, isEarlier }, more);
     const isNewCount = isWrite && event.step.at / 1000 - Number(facts.silence) - servingOf(server).since < 2;
     const isEarly = Number(facts.silence) < Number(facts.timeout);
     const kind = isEarly ? 'early' : !isWrite ? 'local' : isNewCount ? 'newCount' : 'global';

@@ -10,8 +10,8 @@ import { isRunning, nameIn, processOf, type World } from '../../../../engine/ker
 import { actClaims } from '../../../shared/act-claims';
 import { isRead } from '../../model/broadcast/requests';
 import { isQuorum, quorumSize } from '../../model/quorum-verifier';
-import type { ZooKeeper } from '../../model/state';
-import { parseZxid, shortZxid } from '../../model/zxid';
+import type { Stable, ZooKeeper } from '../../model/state';
+import { parseZxid, shortZxid, startsEpoch } from '../../model/zxid';
 import { leaderKnownTo, logOf, placeOf } from '../ensemble';
 import { writeRequest } from '../request-text';
 import { allowsTwoQuorums, configIn, configOf, listOf } from '../voter-lists';
@@ -88,16 +88,21 @@ function lastCopy(past: Past<ZooKeeper>, index: StepIndex, world: World<ZooKeepe
     : {};
 }
 
+/** What a server finds on its disk. If its snapshot is newer than its log, its vote has a zxid that no card shows as a write. */
+function diskReason({ history, snapshot, acceptedEpoch, currentEpoch: epoch }: Stable): Sentence {
+  const end = last(history)?.zxid;
+  if (end === undefined) return say(acceptedEpoch === 0 ? 'because.emptyDisk' : 'because.emptyLog', { epoch });
+  return snapshot.zxid > end && startsEpoch(snapshot.zxid)
+    ? say('because.logEndsBeforeEpoch', { zxid: shortZxid(end), start: shortZxid(snapshot.zxid) })
+    : say('because.logEnds', { zxid: shortZxid(end), epoch });
+}
+
 function started(world: World<ZooKeeper>, id: ProcessId): Partial<Claim> {
   const server = processOf(world, id);
-  const end = server && last(server.disk.stable.history);
-  const { acceptedEpoch = 0, currentEpoch: epoch = 0 } = server?.disk.stable ?? {};
-  const because =
-    end !== undefined
-      ? say('because.logEnds', { zxid: shortZxid(end.zxid), epoch })
-      : say(acceptedEpoch === 0 ? 'because.emptyDisk' : 'because.emptyLog', { epoch });
+  if (server === undefined) return {};
+  const because = diskReason(server.disk.stable);
   // A server that has never run does not return.
-  if (server === undefined || server.incarnation > 1) return { because };
+  if (server.incarnation > 1) return { because };
   return { because, chapter: seeking(world, id, null) };
 }
 

@@ -14,7 +14,7 @@ import { isBetter } from '../../model/election/vote';
 import type { Vote } from '../../model/messages';
 import { isQuorum, quorumSize, weightOf } from '../../model/quorum-verifier';
 import type { ZooKeeper } from '../../model/state';
-import { shortZxid } from '../../model/zxid';
+import { shortZxid, startsEpoch } from '../../model/zxid';
 import { contextOf, deadLeaderOf, isLeaving, leaderKnownTo, logOf, placeOf, type Server, voteOf } from '../ensemble';
 import { configIn, configOf } from '../voter-lists';
 import { reportsWholeLog, restingOn, wholeLog } from './basis';
@@ -305,7 +305,7 @@ export function best(
       noWeight(world, votes, winner) ??
       whyNewerLogLoses(world, candidate) ??
       byEpoch(world, votes, winner) ??
-      (isSlow ? surprise('slowVotes') : byOrder(world, isTie)),
+      (isSlow ? surprise('slowVotes') : (byEpochStart(winner, contest) ?? byOrder(world, isTie))),
     chapter: say('chapter.whoLeads'),
     about: about(candidate),
     next: ifDies(world, candidate),
@@ -321,6 +321,12 @@ function byOrder(world: World<ZooKeeper>, isTie: boolean): Sentence {
   if (!countsLog(world)) return say('because.byId');
   return isTie ? say('because.tie') : restingOn(wholeLog, world.setup, say('because.vote'));
 }
+
+/** A leader takes a zxid such as 2.0 when it begins to serve. So the larger zxid can belong to an equal log. */
+const byEpochStart = ({ zxid }: Vote, contest: Contest | null): Sentence | null =>
+  contest?.rows[1]?.decides && startsEpoch(zxid)
+    ? say('because.epochStart', { name: contest.winner, zxid: shortZxid(zxid) })
+    : null;
 
 /** The cards show a longer log that loses, so the general order of the criteria is not enough. */
 function byEpoch(world: World<ZooKeeper>, votes: readonly Vote[], winner: Vote): Sentence | null {

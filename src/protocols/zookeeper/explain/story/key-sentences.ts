@@ -2,6 +2,7 @@ import type { ElectionPart, KeySentence, KeySentences } from '../../../../engine
 import type { Claim, StorySentence } from '../../../../engine/contract/story';
 import { sharedKeySentences } from '../../../shared/key-sentences';
 import type { ZooKeeperConfig } from '../../model/state';
+import { parseZxid, startsEpoch } from '../../model/zxid';
 import type { ClaimKind, Claim as OwnClaim } from './kinds';
 import { say } from './say';
 
@@ -76,7 +77,13 @@ const criteria = ['epoch', 'zxid', 'id'] as const;
 
 function byContest({ contest }: Claim): StorySentence | null {
   const by = contest && criteria[contest.rows.findIndex(({ decides, sign }) => decides && sign === '>')];
-  return by ? say('line.beats', { name: contest.winner, loser: contest.loser, by }) : null;
+  if (!by) return null;
+  const names = { name: contest.winner, loser: contest.loser };
+  const text = contest.rows[criteria.indexOf('zxid')]?.winner ?? '';
+  const zxid = by === 'zxid' ? parseZxid(text) : null;
+  return zxid !== null && startsEpoch(zxid)
+    ? say('line.beatsAtEpochStart', { ...names, zxid: text })
+    : say('line.beats', { ...names, by });
 }
 
 /** “S4 beats S3” and “A majority has voted for S4” can stay during the exchange of votes only while another server votes for S4. */

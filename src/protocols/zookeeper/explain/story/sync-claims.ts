@@ -13,7 +13,7 @@ import type { Transaction } from '../../model/messages';
 import type { Switch } from '../../model/rules';
 import type { LearnerHandler, ZooKeeper } from '../../model/state';
 import { syncInput } from '../../model/synchronization/leader';
-import { counterOf, epochOf, noZxid, shortZxid, type Zxid } from '../../model/zxid';
+import { counterOf, epochOf, noZxid, shortZxid, startsEpoch, type Zxid } from '../../model/zxid';
 import { contextOf, leaderKnownTo, logOf, placeOf, type Server } from '../ensemble';
 import { reportsWholeLog, restingOn, wholeLog } from './basis';
 import { sharedLength } from './committed';
@@ -239,7 +239,8 @@ function tell(past: Past<ZooKeeper>, lead: Lead, handler: LearnerHandler): Claim
           ? 'drop'
           : usual;
   const rules: readonly Switch[] = hasDropped ? ['commit-before-apply'] : why === 'snapshot' ? wholeLog : [];
-  const reason = say(`because.sync.${why}`, way === 'equal' ? { epoch: role.epoch } : { name, zxid, ...range });
+  const text = why === 'snapshot' && lastZxid > noZxid && startsEpoch(lastZxid) ? 'epochStart' : why;
+  const reason = say(`because.sync.${text}`, way === 'equal' ? { epoch: role.epoch } : { name, zxid, ...range });
   const fewer = lost && hasDropped && handler.syncMode === 'TRUNC' ? whyFewer(world, lead, sid, lost) : null;
   const actor = way === 'equal' ? null : way === 'missing' ? lead.id : sid;
   return claimOf(`sync.${told}`, actor, way === 'equal' ? { name } : values, {

@@ -1,7 +1,7 @@
 import type { Cause } from '../../../../engine/contract/cause';
 import type { Contest } from '../../../../engine/contract/contest';
 import type { ProcessId } from '../../../../engine/kernel/ids';
-import { processOf, type World } from '../../../../engine/kernel/world';
+import { nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { contestCause } from '../../../shared/contest-cause';
 import type { Vote } from '../../model/messages';
 import type { ZooKeeper } from '../../model/state';
@@ -28,6 +28,6 @@ export function voteCause(
   if (contest !== null && !contest.rows.at(-1)?.decides)
     return contestCause(process, contest, [say('cause.epoch'), say('cause.zxid')]);
   if (winner.leader < loser.leader) return undefined;
-  const parts = [say('contest.id'), String(winner.leader), '>', String(loser.leader)].map((shows) => ({ shows }));
+  const parts = [nameIn(world, winner.leader), '>', nameIn(world, loser.leader)].map((shows) => ({ shows }));
   return { process, parts, note: say(contest === null ? 'cause.onlyId' : 'cause.id') };
 }

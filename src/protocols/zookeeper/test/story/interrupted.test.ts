@@ -32,5 +32,5 @@ it('says why a server drops fewer writes than TRUNC demands', () => {
   const replaced = ['crash S5 S1', 'run settled', 'crash S4 S3 S2', 'heal'];
   const said = toldIn(...stuck, ...replaced, 'start S2 S3 S5', 'run settled');
   const drop = said.findIndex((text) => text.endsWith('now drops writes 1.2 to 1.3.'));
-  expect(said[drop + 1]).toBe('TRUNC should remove 1.1 too, but a bug in ZooKeeper leaves it.');
+  expect(said[drop + 1]).toBe('TRUNC should remove 1.1 too, but the bug ZOOKEEPER-1549 leaves it.');
 });

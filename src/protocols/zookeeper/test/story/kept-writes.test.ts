@@ -17,7 +17,7 @@ const kept = [
 it('names the bug of ZooKeeper if a truncation has kept a write', () => {
   expect(toldIn(...kept).slice(-2)).toEqual([
     'S5 has 1.1, but its leader S2 does not.',
-    'This is a bug in ZooKeeper: TRUNC can leave writes that it should remove.',
+    'This is the bug ZOOKEEPER-1549: TRUNC can leave writes that it should remove.',
   ]);
 });
 

@@ -111,6 +111,10 @@ const checks: Record<string, Check> = {
     happened((world, { name, loser, by }) => beats(world, name, loser, by)),
     lasts((world, { name }) => votesFor(world, name).length > 1),
   ),
+  'line.beatsAtEpochStart': all(
+    happened((world, { name, loser, zxid }) => beats(world, name, loser, 'zxid') && zxid.endsWith('.0')),
+    lasts((world, { name }) => votesFor(world, name).length > 1),
+  ),
   'line.largerId': lasts(
     (world, { name }) => world.setup.config.variant === 'paper' && votesFor(world, name).length > 1,
   ),
@@ -174,6 +178,7 @@ export const keyTruths = Object.fromEntries(
 const routineClaims =
   'noticed votes best enough counted joins sync.equal sync.hasAll sync.empty sync.snapshot follows proposed pending unheard several';
 const routineReasons = `majority groups enoughLeft stillLeads cut heal.all heal.some heal.none heal.reach emptyDisk emptyLog logEnds
+  logEndsBeforeEpoch epochStart sync.epochStart
   noticed silent votes vote tie paper notCounted counted elected promised fetched orders serves follows observes regained
   sync.equal sync.hasAll sync.missing sync.empty sync.snapshot sync.inSnapshot
   proposes forwards proposed unheard several committed inEveryQuorum committedByGroups`;

@@ -114,6 +114,8 @@ const truths: Readonly<Record<string, Truth>> = {
   'because.noticed': (world, { name }) => phase(world, name).startsWith('looking'),
   'because.sync.drop': (world, { name, first }) => !zxids(world, name).includes(first),
   'because.sync.equal': (world, { name, epoch }) => leadership(world, name)?.epoch === epoch,
+  'because.logEndsBeforeEpoch': (world, { name, zxid, start }) =>
+    zxids(world, name).at(-1) === zxid && start.endsWith('.0'),
   'because.logEnds': (world, { name, zxid, epoch }) =>
     zxids(world, name).at(-1) === zxid && machine(world, name).context.stable.currentEpoch === epoch,
 };

@@ -185,7 +185,7 @@ describe('the story of a ZooKeeper run', () => {
 
   it('tells a server that still synchronizes from one without a leader', () => {
     const slow = ['slow disk S1 1000x', 'S2 create /a "1"', 'run committed', 'restart S1', 'run 200ms', 'S1 get /a'];
-    expect(toldIn(...settled(5), ...slow)).toContain('S1 cannot serve yet, so it refuses the client.');
+    expect(toldIn(...settled(5), ...slow)).toContain('S1 cannot serve yet, so it disconnects the client.');
   });
 
   it('says what a client reads', () => {
