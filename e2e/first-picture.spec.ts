@@ -136,6 +136,31 @@ test('on phones of any size, the first picture has Kill where the page will have
   expect(await places()).toEqual(before);
 });
 
+test('on low laptops, the first picture has Kill where the page will have it', async ({ page }) => {
+  const places = async () => {
+    const edges = [];
+    for (const [width, height] of [
+      [1536, 730],
+      [1366, 650],
+      [1280, 720],
+      [1280, 800],
+    ]) {
+      await page.setViewportSize({ width, height });
+      await page.evaluate(() => new Promise(requestAnimationFrame));
+      const { x, y } = (await page.locator('.act-kill:visible').boundingBox()) ?? { x: Number.NaN, y: Number.NaN };
+      edges.push(x, y);
+    }
+    return edges;
+  };
+  await openWithoutLife(page);
+  await expect(claim(page)).toHaveCount(1);
+  const before = await places();
+  await page.unrouteAll();
+  await page.goto('/');
+  await expect(page.getByTestId('claim')).toBeVisible();
+  expect(await places()).toEqual(before.map((edge) => expect.closeTo(edge, -1)));
+});
+
 test('a click on the first picture opens the search once the page lives', async ({ page }) => {
   let release = (): void => undefined;
   const released = new Promise<void>((resolve) => {

@@ -77,7 +77,7 @@ test('a callout shows why a vote wins', async ({ page }) => {
   await page.goto('/#scenario=main-job&step=0');
   await expect(claim(page)).toContainText('none of them leads yet');
   await tapInSight(page.getByRole('button', { name: 'Next sentence' }));
-  await expect(page.getByTestId('story').getByTestId('cause')).toHaveAccessibleName(/id \d > \d/);
+  await expect(page.getByTestId('story').getByTestId('cause')).toHaveAccessibleName(/S\d > S\d \(by id/);
   await expect(page.getByTestId('cause')).toBeInViewport({ ratio: 1 });
 });
 

@@ -5,13 +5,14 @@ import type { Registry } from '../../engine/runs/registry';
 import { createPage } from '../../state/page/create-page';
 import { createPlayer } from '../../state/player/create-player';
 import { beginStory } from '../../state/player/story/beginning';
-import { usualPhoneWindow } from '../../ui/layout/designs';
+import { lowLaptopWindow, usualPhoneWindow } from '../../ui/layout/designs';
 import { LikelyViewport, type Viewport } from '../../ui/layout/measures';
 import { App } from '../app';
 import { firstRegistry } from '../first-registry';
 
 const viewports: Readonly<Record<string, Viewport>> = {
   narrow: usualPhoneWindow,
+  low: lowLaptopWindow,
   wide: { width: 1440, height: 900 },
 };
 
