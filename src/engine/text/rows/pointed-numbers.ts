@@ -22,7 +22,7 @@ export function pointedRowIn<Row extends ReadRow>(rows: readonly Row[]): Row | u
   return rows.find(({ source, words, fields }) => {
     const entry = words.find((word) => pointed.test(word));
     const epoch = Number(fields.find(({ column }) => column === 'epoch')?.value ?? largeEpoch);
-    const count = source.match(/\d\.0+(?![\d.])/g)?.length ?? 0;
+    const count = source.split(/[^\d.]+/).filter((number) => pointed.test(number)).length;
     // A server can be one epoch behind its last zxid, while it synchronizes.
     return entry !== undefined && (count > 1 || Number(entry) > epoch + 1);
   });

@@ -4,7 +4,11 @@ import { annotated } from '../../shared/test/annotated';
 it.each([
   ['raft-election', 'S1', 'voted S1 | !Vote: no, term 1 | follower'],
   ['raft-pre-vote', 'S3', 'timeout | PreVote, term 2, last #1 of term 1 | follower'],
-  ['raft-log-repair', 'S2', '!AppendEntries: failure, term 5, no match at #3 | drops #3–4 | AppendEntries: success #5, term 5'],
+  [
+    'raft-log-repair',
+    'S2',
+    '!AppendEntries: failure, term 5, no match at #3 | drops #3–4 | AppendEntries: success #5, term 5',
+  ],
   ['raft-log-repair', 'S1', 'commits #5 | AppendEntries, term 5, commit 5'],
   ['raft-stale-read', 'S1', 'get x | AppendEntries, term 1, commit 2'],
 ])('in %s, the lane of %s reads: %s', async (id, name, expected) => {

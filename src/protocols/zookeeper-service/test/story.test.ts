@@ -219,7 +219,7 @@ describe('the story in corner cases', () => {
 
   it('does not say that a local session has timed out when another server does not know it', () => {
     const lines = linesOf('A reconnect S2\nrun 8s', 'config: {localSessionsEnabled: on}');
-    expect(lines).toMatch(/was local to S1.*It did not time out.*An earlier session of A expires/s);
+    expect(lines).toMatch(/was local to S1.*It did not time out.*A session of A expires/s);
   });
 
   it('finds a stale read in a multi', () => {

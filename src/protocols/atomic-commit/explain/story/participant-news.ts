@@ -150,7 +150,7 @@ function unaskedIn(
 
 /** Whether the decision is on its way to a participant that has missed the question, or to its disk. */
 const isAboutToAbort = ({ head: { world } }: CommitPast, { tx }: Course, id: ProcessId): boolean =>
-  hasRecord(stableOf(processOf(world, id) as CommitProcess).log, tx, 'abort') ||
+  hasRecord(stableOf(processOf(world, id) as CommitProcess).log, transactionId(tx), 'abort') ||
   underWay(world).some(({ to, message }) => to === id && message.tx === tx && decisionMessages.includes(message.type));
 
 /** The result, if the last acknowledgement has come from a participant that was never asked. */

@@ -3,6 +3,7 @@ import { seedsOf } from '../../../../../test/share';
 import { toldIn } from './told-in';
 
 const reasons = [
+  'It marks the start of an epoch, and counts too.',
   'Equal epochs and logs: the larger id wins.',
   'Newest epoch first, then the newest zxid; the larger id only breaks a tie.',
 ];
