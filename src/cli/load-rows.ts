@@ -25,7 +25,10 @@ export async function loadRows({ file, text }: Source, language: LanguageTag): P
   const { rows, headings, skipped, refused } = typed;
   // A wrong command such as `crash 7` must get the message for a scenario.
   const areLogs = 2 * rows.filter(({ isSurelyLog }) => isSurelyLog).length > rows.length;
-  if (!areLogs || rows.length < (refused ? 1 : 2) || !rows.some(({ source }) => /\d/.test(source))) return null;
+  const hasRows = areLogs && rows.length >= (refused ? 1 : 2) && rows.some(({ source }) => /\d/.test(source));
+  // A table is no scenario, even if none of its rows can be read.
+  const isRefusedTable = refused !== undefined && headings.some((columns) => columns.includes('zxid'));
+  if (!hasRows && !isRefusedTable) return null;
   const explained = await Promise.all(packages.map(({ parts }) => parts.explain()));
   const [best] = explained
     .flatMap(({ explanations }) => Object.entries(explanations))
