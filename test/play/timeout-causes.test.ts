@@ -63,8 +63,20 @@ describe('a timeout that fires although its peer runs', () => {
   it("names the leader's disk if heartbeats wait for it", () => {
     const commands = 'run settled; slow disk leader 400x; leader set x 1; run 2s';
     expect(storyWith('protocol: raft; config: {heartbeatsWait: on}', commands).join('\n')).toMatch(
-      /asks for votes in term 2. \| S5’s disk delays its heartbeat to about [\d.]+ m?s, past the election timeout/,
+      /asks for votes in term 2. \| S5’s disk delays the heartbeat to about [\d.]+ m?s, past the election timeout/,
     );
+  });
+
+  it.each([
+    ['servers: 3', 'run 1ms; slow disk S3 5000x; run 21s', 'S3’s disk delays the answer'],
+    ['protocol: saga', 'run 1ms; slow disk S 100x; O order 1; run 1s', 'S’s disk delays the answer'],
+    [
+      'protocol: raft; servers: 3',
+      'run settled; slow disk S2 400x; crash S1; timer S3 electionTimeout in 1s; timer S2 electionTimeout in 0ms; run 400ms',
+      'S2’s disk delays the votes',
+    ],
+  ])('says whose disk is slow with %s', (setup, commands, sentence) => {
+    expect(storyWith(setup, commands).join('\n')).toContain(sentence);
   });
 
   it.each([

@@ -86,7 +86,12 @@ function causeOf<P extends ProtocolTypes>(timeout: ExplainedTimeout, past: Past<
     case 'stalled':
       return say('stalled', { ...values, ...limit });
     default:
-      return say(evidence.cause, { ...values, ...limit, needs: timeText(evidence.needs, Math.ceil) });
+      return say(evidence.cause, {
+        ...values,
+        ...limit,
+        needs: timeText(evidence.needs, Math.ceil),
+        owner: nameIn(past, evidence.slowestDisk),
+      });
   }
 }
 

@@ -12,7 +12,7 @@ export type Evidence = { readonly peers: readonly ProcessId[] } & (
   /** A stream shows a loss only as a delay. */
   | { readonly cause: 'stalled' }
   /** `needs` counts from the start of the timer. What has not begun yet counts with its mean. */
-  | { readonly cause: 'late' | 'disk'; readonly needs: number }
+  | { readonly cause: 'late' | 'disk'; readonly needs: number; readonly slowestDisk: ProcessId }
   /** The candidates time out together, before any of them can hear of another. */
   | { readonly cause: 'alike'; readonly range: readonly [number, number] }
 );
@@ -45,8 +45,8 @@ export function evidenceFor<P extends ProtocolTypes>(wait: EndedWait<P>): Eviden
   const decisive = late[awaited.need - 1];
   if (decisive !== undefined) {
     const peers = late.slice(0, awaited.need).map(({ peer }) => peer);
-    const { cause, needs } = decisive;
-    return cause === 'stalled' ? { cause, peers } : { cause, peers, needs };
+    const { cause, needs, slowestDisk } = decisive;
+    return cause === 'stalled' ? { cause, peers } : { cause, peers, needs, slowestDisk };
   }
   if (late.length + lost.length >= awaited.need)
     return { cause: 'lost', peers: lost.map(({ peer }) => peer), count: sum(lost.map(({ count }) => count)) };
@@ -54,7 +54,12 @@ export function evidenceFor<P extends ProtocolTypes>(wait: EndedWait<P>): Eviden
 }
 
 type Obstacle = { readonly peer: ProcessId } & (
-  | { readonly type: 'late'; readonly cause: 'late' | 'disk' | 'stalled'; readonly needs: number }
+  | {
+      readonly type: 'late';
+      readonly cause: 'late' | 'disk' | 'stalled';
+      readonly needs: number;
+      readonly slowestDisk: ProcessId;
+    }
   | { readonly type: 'lost'; readonly count: number }
   | { readonly type: 'rival' }
 );
@@ -78,11 +83,12 @@ function obstacleAt<P extends ProtocolTypes>(
   const hasAnswered = answer === undefined && answers.some(({ fate }) => fate === 'arrived');
   const way = count === 0 && !hasAnswered ? wayOf(peer, wait, question, answer) : null;
   if (way !== null) {
-    const { needs, network, disk, resent } = way;
+    const { needs, network, disk, ownDisk, resent } = way;
     const isStalled = resent > 0 && needs - resent < step.at - since;
     // A peer can also have spent most of the time waiting for others.
     const isDisk = disk > Math.max(network, needs - network - disk);
-    return { peer: peer.id, type: 'late', needs, cause: isStalled ? 'stalled' : isDisk ? 'disk' : 'late' };
+    const cause = isStalled ? 'stalled' : isDisk ? 'disk' : 'late';
+    return { peer: peer.id, type: 'late', needs, cause, slowestDisk: 2 * ownDisk > disk ? self.id : peer.id };
   }
   if (refusal !== null) return refusal === 'rival' ? { peer: peer.id, type: 'rival' } : null;
   return count > 0 ? { peer: peer.id, type: 'lost', count } : null;
@@ -93,6 +99,8 @@ interface Way {
   readonly needs: number;
   readonly network: number;
   readonly disk: number;
+  /** The part of `disk` in which the question waits. */
+  readonly ownDisk: number;
   /** The part of `network` in which a stream repeats lost packets. */
   readonly resent: number;
 }
@@ -109,21 +117,24 @@ function wayOf<P extends ProtocolTypes>(
   const known = {
     network: sum(legs.map(({ at, sentAt }) => at - Math.max(since, sentAt))),
     disk: sum(legs.map((leg) => diskTimeBefore(leg, trace, since))),
+    ownDisk: asked ? diskTimeBefore(asked, trace, since) : 0,
     resent: sum(legs.map((leg) => resentTime(leg, world))),
   };
   if (answer !== undefined) return { ...known, needs: answer.at - since };
   const back = flightTime(world, peer.id, self.id);
   const write = awaited.needsDisk ? writeTime(world, peer) : 0;
   const rest = (from: number, network: number, disk: number): Way => ({
+    ...known,
     needs: from - since + network + disk,
     network: known.network + network,
     disk: known.disk + disk,
-    resent: known.resent,
   });
   if (asked?.fate === 'flying') return rest(asked.at, back, write);
   if (awaited.asks !== undefined && asked === undefined) {
-    const ownDisk = diskFreeAt(world, self);
-    return ownDisk === null ? null : rest(since, flightTime(world, self.id, peer.id) + back, ownDisk - since + write);
+    const freeAt = diskFreeAt(world, self);
+    if (freeAt === null) return null;
+    const ownDisk = freeAt - since;
+    return { ...rest(since, flightTime(world, self.id, peer.id) + back, ownDisk + write), ownDisk };
   }
   const peerDisk = (awaited.isHeldBy?.(peer) ?? awaited.needsDisk) ? diskFreeAt(world, peer) : null;
   const blockedAt = Math.max(asked?.at ?? since, peer.disk.writing?.since ?? since);

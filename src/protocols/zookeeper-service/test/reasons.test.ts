@@ -21,7 +21,8 @@ describe('the story with clients', () => {
     ],
     ['start: none\ndisks: {S1: {log: [0.1..0.3]}}', late, 'because.sync.standalone'],
     ['start: none', 'start S1\nrun 3s', 'because.needsVotes'],
-    ['', 'run 1ms\nslow disk S3 5000x\nrun 21s', 'because.left.ownDisk'],
+    // With slow clocks, the followers do not time out first and name that disk themselves.
+    ['', 'run 1ms\nslow disk S3 5000x\nskew S1 2x\nskew S2 2x\nrun 21s', 'because.left.ownDisk'],
     ['', 'run settled\ncrash S1\ncut S1 -> S3\nstart S1', 'claim.join.cut'],
   ])('gives the same reason as without them, once: %j, %j', (setup, commands, reason) => {
     const count = ({ claims }: ReturnType<typeof saidIn>): number =>

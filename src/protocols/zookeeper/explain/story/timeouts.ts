@@ -35,9 +35,12 @@ const roundKinds: readonly ClaimKind[] = [
 ];
 
 export const timeouts: Timeouts<ZooKeeper> = {
-  // The leader also gives up at a tick, but that timer does not span the wait.
+  // The leader also gives up at a tick, but that timer does not span the wait. And it knows when its own disk is the cause.
   isTimeout: (timer, { effects }) =>
-    timer !== 'tick' && effects.some((effect) => effect.type === 'because' && departures.includes(effect.rule)),
+    timer !== 'tick' &&
+    effects.some(
+      (effect) => effect.type === 'because' && departures.includes(effect.rule) && effect.facts.reason !== 'ownDisk',
+    ),
   awaitedBy,
   roundKinds,
   lacks: (past) =>
