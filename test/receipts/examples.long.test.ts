@@ -42,7 +42,7 @@ describe('a receipt', () => {
       clients,
       `A create /a; A create /a/b; ${rest}; A deleteall /a; run proposed; crash S3; ${rest}`,
     ],
-    ['waiting | dropped', raft, 'isolate leader; leader set x 1; run 1s'],
+    ['waiting | cannot commit', raft, 'isolate leader; leader set x 1; run 1s'],
     ['no answer', raft, alone],
     [
       'no answer | took effect, OK, OK 2',

@@ -1,11 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { createTranslator } from '../../src/engine/i18n/translator';
 import { currentTrace } from '../../src/engine/runs/selectors';
+import { isNews } from '../../src/engine/story/fate-sentences';
 import { lastReceipts } from '../../src/engine/story/receipts';
 import { pressButton } from '../../src/state/player/acts/buttons';
 import type { PlayerState } from '../../src/state/player/contract';
 import { liveCluster } from '../../src/state/player/live/live-fixture';
 import { tooBrief, watchHeadlines } from '../../src/state/player/story/headlines-fixture';
+import { playedPoint } from '../../src/state/player/story/played-point';
 import { headlineScene } from '../../src/state/player/story/played-run';
 import { clusterOf } from '../play/cluster';
 
@@ -13,7 +15,7 @@ const [english, chinese] = [createTranslator('en'), createTranslator('zh-CN')];
 
 function headline(state: PlayerState): string {
   const { says, because, tone } = headlineScene(state).claim;
-  return `${tone === 'broken' ? 'Alarm: ' : ''}${english(says)} ${because ? english(because) : ''}`;
+  return `${tone === 'broken' ? 'Alarm: ' : ''}${english(says)} | ${because ? english(because) : ''}`;
 }
 
 /** The user types these commands. `end` goes to the end of the story. */
@@ -26,29 +28,81 @@ function played(setup: string, commands: string): PlayerState {
 }
 
 describe('the story of a fault', () => {
+  const [zookeeper, raft, multi] = ['servers: 3', 'protocol: raft; servers: 3', 'protocol: multi-paxos; servers: 3'];
+
   it.each([
-    ['S3 create /a; crash S3', /^“create \/a” got no answer, but it took effect\./],
-    ['S3 create /a; crash S3; run serving; leader create /b', /^“create \/a” got no answer, but it took effect\./],
-    ['S3 create /a; crash S3; end; leader create /b', /^Write 2\.1 is committed/],
-    ['S3 create /a; end; crash S3', /^S2 /],
-    ['S3 create /a; S1 create /b; crash S3', /^“create \/a” .* took effect\. Also: “create \/b” \(dropped\)\.$/],
-    ['S3 create /a; S1 create /b; S1 create /c; S1 create /d; crash S3', /Also: 3 requests \(dropped\)\.$/],
-    ['S3 create /a; crash S3 S2', /waits? for/],
-    ['S3 create /a; crash S3 S2; end; start S2', /^“create \/a” got no answer, but it took effect\./],
-    ['S3 create /a; end; wipe all', /^Alarm: “create \/a” was confirmed, but it is lost\./],
-  ])('ends after %s with %s', (commands, expected) => {
-    expect(headline(played('servers: 3', commands))).toMatch(expected);
+    [zookeeper, 'S3 create /a; crash S3', /^S2 leads.* \| “create \/a” got no answer, but it took effect\.$/],
+    [zookeeper, 'S3 create /a; crash S3; run serving; leader create /b', /^S2 leads epoch 2\. \| “create \/a” got no/],
+    [zookeeper, 'S3 create /a; crash S3; end; leader create /b', /^Write 2\.1 is committed/],
+    [zookeeper, 'S3 create /a; end; crash S3', /^S2 leads epoch 2\. \| A majority/],
+    [zookeeper, 'S3 create /a; run committed; run 5ms; crash S3', /^S2 leads epoch 2\. \| [^“]*$/],
+    [zookeeper, 'crash S3; end; S2 create /a; start S3', /^(S2 leads|S3 follows S2)[^“]*$/],
+    [zookeeper, 'crash S1', /^S3 leads epoch 1\. \| S1 dies\./],
+    [
+      zookeeper,
+      'S3 create /a; S1 create /b; crash S3',
+      /\| Requests: “create \/a” \(took effect\), “create \/b” \(dropped\)\.$/,
+    ],
+    [zookeeper, 'S3 create /a; S1 create /b; S1 create /c; S1 create /d; crash S3', /, 3 requests \(dropped\)\.$/],
+    [zookeeper, 'S3 create /a; crash S3 S2', /^Only one server can vote/],
+    [
+      zookeeper,
+      'S3 create /a; crash S3 S2; end; start S2',
+      /^S1 leads.* \| “create \/a” got no answer, but it took effect\./,
+    ],
+    [zookeeper, 'S3 create /a; end; wipe all', /^Alarm: “create \/a” was confirmed, but it is lost\./],
+    [
+      raft,
+      'S1 set x 1; run 4ms; crash S1; run leaderElected; crash leader',
+      /^Only one of three servers is up\. \| “set x 1”/,
+    ],
+    [raft, 'isolate S1; S1 set x 1; run 1s', /^S. leads.* \| “set x 1” still waits, but it cannot commit\.$/],
+    [raft, 'isolate S1; S1 set x 1; run 1s; crash S1', /^S. leads.* \| “set x 1” got no answer, and it was dropped\.$/],
+    [raft, 'isolate S1; S1 set x 1; run 1s; heal', /^S. leads term \d\. \| S1 drops an entry/],
+    [raft, 'isolate S2', /^S1 leads\. S2 reaches no majority\./],
+    [
+      multi,
+      'S1 propose a; run 7ms; isolate S1; run 1s',
+      /^S. leads.* \| “propose a” still waits, but it took effect\.$/,
+    ],
+    ['protocol: paxos', 'P1 propose x; end; crash A2', /^x is chosen\. \| A2 dies\./],
+    [
+      'protocol: two-phase-commit',
+      'C transfer 10; run 12ms; crash C; end; start C',
+      /^All three have aborted\. \| .* it was aborted\.$/,
+    ],
+    [
+      'protocol: saga',
+      'O order 1; run applied; crash O; end; start O',
+      /^Order 1 is cancelled\. \| .* was compensated\.$/,
+    ],
+    [
+      'protocol: tcc',
+      'O order 1; run tried; crash O; end; start O',
+      /^Order 1 is cancelled\. \| .* it was cancelled\.$/,
+    ],
+  ])('ends in %s after %s with %s', (setup, commands, expected) => {
+    expect(headline(played(setup, commands))).toMatch(expected);
+  });
+
+  it('has the fate as its headline after a point from When, but not after Kill', async () => {
+    const [chosen, killed] = [clusterOf('protocol: paxos').getState, clusterOf('protocol: paxos').getState];
+    pressButton(killed(), 'kill');
+    expect(await chosen().playPoint(playedPoint(killed()).point.id)).toBe(true);
+    for (const get of [chosen, killed]) get().toEnd();
+    expect(headline(chosen())).toMatch(/^“propose x” got no answer, but it took effect\./);
+    expect(headline(killed())).toMatch(/x is chosen\. \| “propose x” got no answer, but it took effect\.$/);
   });
 
   const sentences = {
     tookEffect: /it took effect/,
-    dropped: /it was dropped/,
+    dropped: /was (dropped|aborted|compensated|cancelled)|cannot commit/,
     otherValue: /another value/,
     blocked: /blocked/,
     halfDone: /half done|waits? for/,
     inconsistent: /^Alarm/,
     lost: /^Alarm/,
-    open: /waits? (for|until)/,
+    open: /waits? (for|until)|no known outcome/,
   };
 
   it.each([
@@ -69,12 +123,12 @@ describe('the story of a fault', () => {
       const { getState } = clusterOf(`protocol: ${protocol}`);
       const receipt = () => lastReceipts(currentTrace(getState()), getState().entry, 1)[0];
       const check = (): void => {
-        const { kind, says } = headlineScene(getState()).claim;
-        expect.soft(headline(getState()), `after ${steps} steps`).toMatch(sentences[receipt().fate?.type ?? 'open']);
-        if (kind !== 'fate') return;
+        const { says, because, tone } = headlineScene(getState()).claim;
+        const expected = isNews(receipt()) ? sentences[receipt().fate?.type ?? 'open'] : /^[^“]*$/;
+        expect.soft(headline(getState()), `after ${steps} steps`).toMatch(expected);
+        if (tone !== 'broken') expect(english(says)).not.toContain('“');
         expect(english(says).length).toBeLessThanOrEqual(56);
-        expect(chinese(says)).toMatch(/\p{Script=Han}/u);
-        if (receipt().heard === 'ok') expect(english(says)).not.toContain('no answer');
+        expect(chinese(says) + (because ? chinese(because) : '')).toMatch(/\p{Script=Han}/u);
       };
       pressButton(getState(), 'write');
       for (let i = 0; i < steps; i++) getState().stepForward();
@@ -88,13 +142,13 @@ describe('the story of a fault', () => {
     }
   });
 
-  it('leaves time to read the sentence before the fate, which then stays', async () => {
+  it('leaves time to read the sentence before the last one, which then stays', async () => {
     const cluster = liveCluster('---\nservers: 3\n---\nrun settled\n');
-    for (const line of ['S3 create /a', 'crash S3']) cluster.get().command(line);
+    cluster.get().command('crash S1');
     const headlines = await watchHeadlines(cluster);
-    expect([headlines.at(-1).kind, tooBrief(headlines)]).toEqual(['fate', []]);
+    expect([headlines.map(({ kind }) => kind), tooBrief(headlines)]).toEqual([['act.crash', 'standing'], []]);
     await cluster.watch(10);
-    expect(headlineScene(cluster.get()).claim.kind).toBe('fate');
+    expect(headlineScene(cluster.get()).claim.kind).toBe('standing');
   });
 
   it('keeps its last sentence in a scenario, and outside Play', () => {
@@ -102,6 +156,6 @@ describe('the story of a fault', () => {
     const { getState } = clusterOf('servers: 3', `${commands}; run settled`);
     getState().toEnd();
     for (const state of [getState(), { ...played('servers: 3', commands), isLive: false }])
-      expect(headlineScene(state).claim.kind).not.toBe('fate');
+      expect(headline(state)).not.toContain('no answer');
   });
 });

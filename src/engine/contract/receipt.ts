@@ -7,9 +7,13 @@ import type { ClientRequest, World } from '../kernel/world';
 /** What a client has heard of its request. After `noAnswer` its connection is closed, so it will never know. */
 export type Heard = 'waiting' | 'ok' | 'refused' | 'noAnswer';
 
-/** What is true of a request at one step. It never predicts. `lost` means that it was confirmed, and is gone. */
+/**
+ * What is true of a request at one step. It never predicts. `lost` means that it was confirmed, and is gone.
+ * `how` picks the protocol's word for `dropped`. `stillInLog`: it can no longer commit, but a running server has not removed it yet.
+ */
 export type Fate =
-  | { readonly type: 'tookEffect' | 'dropped' | 'halfDone' | 'inconsistent' | 'otherValue' | 'lost' }
+  | { readonly type: 'dropped'; readonly how?: 'aborted' | 'compensated' | 'cancelled' | 'stillInLog' }
+  | { readonly type: 'tookEffect' | 'halfDone' | 'inconsistent' | 'otherValue' | 'lost' }
   | { readonly type: 'blocked'; readonly count: number };
 
 /** One request as its client knows it, and as it really is. */

@@ -30,6 +30,10 @@ export interface Story<P extends ProtocolTypes> {
   /** Who cannot go on until something is repaired. */
   waiting?(past: Past<P>): Waiting | null;
   readonly timeouts?: Timeouts<P>;
+  /** How the cluster stands while nobody waits, in a protocol without a lasting leader. */
+  standing?(past: Past<P>): Sentence | null;
+  /** The kinds of claims that tell a detail. After a fault, the page ends with how the cluster stands, and has them below that. */
+  readonly asides?: readonly string[];
   /** Return the same object while nothing changes, because the page calls this for every process and step. */
   place(process: Process<P>, world: World<P>): Place;
   /** Whom this process takes for its leader, coordinator or server, rightly or not. The page draws a wire between the two. */

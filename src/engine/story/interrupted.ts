@@ -1,6 +1,7 @@
 import type { ProtocolEntry } from '../contract/entry';
 import type { Receipt } from '../contract/receipt';
 import type { Past } from '../contract/story';
+import type { Act } from '../kernel/act';
 import type { ProtocolTypes } from '../kernel/protocol';
 import { rewind, worldAt } from '../kernel/run';
 import { at, toArray } from '../kernel/vector';
@@ -10,6 +11,9 @@ type AnyPast = Past<ProtocolTypes>;
 
 const faults: readonly string[] = ['crash', 'die', 'pause', 'wipe', 'partition', 'cut', 'drop'];
 const repairs: readonly string[] = ['start', 'resume', 'heal'];
+
+export const isFaultOrRepair = ({ type }: Act<ProtocolTypes>): boolean =>
+  faults.includes(type) || repairs.includes(type);
 
 /** How far it looks back. Each act and each request can cost a replay. */
 const most = { acts: 40, requests: 20 };

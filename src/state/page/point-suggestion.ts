@@ -2,13 +2,13 @@ import type { WhatIf } from '../../engine/contract/story';
 import { oncePer } from '../../engine/kernel/once-per';
 import { last, toArray } from '../../engine/kernel/vector';
 import { hasCutLink, nameIn } from '../../engine/kernel/world';
-import { currentTrace, worldAtPlayhead } from '../../engine/runs/selectors';
+import { currentTrace, runUpTo, worldAtPlayhead } from '../../engine/runs/selectors';
+import { interruptedRequests } from '../../engine/story/interrupted';
 import type { Telling } from '../../engine/story/telling';
 import { buttonsOf } from '../player/acts/buttons';
 import type { PlayedPoint, PlayerState } from '../player/contract';
-import { hasQuickPace } from '../player/story/pace';
+import { hasActed, hasQuickPace } from '../player/story/pace';
 import { playedPoint } from '../player/story/played-point';
-import { headlineScene } from '../player/story/played-run';
 import { toldRun } from '../player/story/told-run';
 
 const duringWrite: WhatIf = {
@@ -26,8 +26,16 @@ export function firstPoint(state: PlayerState): WhatIf | null {
   if (hasCutLink(world) || world.processes.some(({ status }) => status === 'paused')) return null;
   if (leaderCount(toldRun(state).telling) !== 2 || !entry.story.buttons?.canSpareLeader?.(world)) return null;
   // The user's own kill has interrupted a write.
-  return headlineScene(state)?.claim.kind === 'fate' ? otherMoment : duringWrite;
+  const offer = offers.get(world) ?? (hasInterrupted(state) ? otherMoment : duringWrite);
+  offers.set(world, offer);
+  return offer;
 }
+
+/** A component asks in every frame. */
+const offers = new WeakMap<object, WhatIf>();
+
+const hasInterrupted = (state: PlayerState): boolean =>
+  hasActed(state) && interruptedRequests(runUpTo(currentTrace(state), state.step), state.entry).length > 0;
 
 const leaderCount = oncePer(
   ({ lanes }: Telling): number =>

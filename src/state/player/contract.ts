@@ -114,6 +114,8 @@ export interface PlayedPoint extends Strike {
   /** The last step of its story, and the fate of the request there. */
   readonly endsAt: StepIndex;
   readonly fate: Fate | null;
+  /** The user has chosen it under When. Otherwise Kill has played it. */
+  readonly isChosen: boolean;
   /** When it started, the user had not watched a point of this protocol. */
   readonly isFirst: boolean;
   /** The stage has shown its outcome. */

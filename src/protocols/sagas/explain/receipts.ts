@@ -33,13 +33,19 @@ function fateOfOrder(past: Past<Shop>, asked: ClientRequest<Shop>, order: number
   const states = services.map((id) => recordOf(diskOf(world, id), order)?.state);
   const spent = states.filter((state) => state === 'applied' || state === 'confirmed').length;
   const hasChanges = spent > 0 || states.includes('tried');
-  if (status === 'cancelled') return { type: hasChanges ? 'inconsistent' : 'dropped' };
+  if (status === 'cancelled') {
+    const how = isCompensated(past, order) ? 'compensated' : 'cancelled';
+    return hasChanges ? { type: 'inconsistent' } : { type: 'dropped', how };
+  }
   if (status === 'pending' || status === 'cancelling') return hasChanges ? { type: 'halfDone' } : null;
   if (spent === services.length) return { type: 'tookEffect' };
   const caller = processOf(world, orderService);
   const unsaved = isRunning(caller) ? [...caller.state.context.database.calls, ...caller.state.context.unwritten] : [];
   return [...calls, ...unsaved].some(({ call }) => call.order === order) ? { type: 'halfDone' } : partlyGone(asked);
 }
+
+const isCompensated = ({ milestones }: Past<Shop>, order: number): boolean =>
+  toArray(milestones).some(({ milestone, facts }) => milestone === 'compensated' && facts.order === order);
 
 /** Whether a call of this order was the first to make the amounts of a service wrong, for example by counting twice. */
 function isMiscounted({ violations, steps }: Past<Shop>, order: number): boolean {

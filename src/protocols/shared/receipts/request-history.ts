@@ -4,7 +4,7 @@ import type { ProtocolTypes } from '../../../engine/kernel/protocol';
 import { worldAt } from '../../../engine/kernel/run';
 import type { Step, Trace } from '../../../engine/kernel/trace';
 import { at, lowerBound, slice, toArray } from '../../../engine/kernel/vector';
-import { type ClientRequest, type Process, processOf } from '../../../engine/kernel/world';
+import { type ClientRequest, isRunning, type Process, processOf, type World } from '../../../engine/kernel/world';
 
 const processesBefore = new WeakMap<object, unknown>();
 
@@ -45,3 +45,9 @@ export const wipedSince = <P extends ProtocolTypes>({ interventions }: Trace<P>,
 export const partlyGone = <P extends ProtocolTypes>({ outcome }: ClientRequest<P>): Fate => ({
   type: outcome?.type === 'answered' ? 'lost' : 'inconsistent',
 });
+
+/** The fate of a write that can no longer commit. While a running server has it, its card still shows it. */
+export const ruledOut = <P extends ProtocolTypes>(world: World<P>, hasIt: (server: Process<P>) => boolean): Fate =>
+  world.processes.some((each) => isRunning(each) && hasIt(each))
+    ? { type: 'dropped', how: 'stillInLog' }
+    : { type: 'dropped' };

@@ -21,7 +21,7 @@ export async function playPoint(store: Store, clicked: PlayerState, id: string, 
   const point = findPoint(table, start.trace.head.world, id);
   const attempt = (lastPlay(state, start, point?.id ?? id)?.attempt ?? 0) + Number(isRetry);
   const struck = point && finish(strike(start, point, attempt));
-  if (struck !== null) return showPoint(store, { start, struck });
+  if (struck !== null) return showPoint(store, { start, struck }, true);
   state.tell({ kind: 'error', id: 'refused.pointUnreached', values: {} });
   return false;
 }

@@ -24,7 +24,7 @@ import { longestHistory, remembering } from './history';
 const manyBranches = 10;
 
 /** Plays a point from its request on, as one step for Undo. */
-export function showPoint({ get, set }: Store, reached: ReachedPoint): boolean {
+export function showPoint({ get, set }: Store, reached: ReachedPoint, isChosen = false): boolean {
   const [state, { start, struck }] = [get(), reached];
   const trace = storyOfAct(state, finish(storyAfter(struck, start.entry)));
   const commands = toArray(trace.interventions, start.trace.interventions.length).flatMap(({ act, at }) =>
@@ -42,7 +42,7 @@ export function showPoint({ get, set }: Store, reached: ReachedPoint): boolean {
     ...forked,
     ...remembering(state, name),
     commandLog: [...state.commandLog, ...commands].slice(-longestLog),
-    playedPoints: withPlayed(state, reached, trace),
+    playedPoints: withPlayed(state, reached, trace, isChosen),
     playhead: instantOf(trace, step),
     step,
     seen: step,
@@ -60,6 +60,7 @@ function withPlayed(
   { playedPoints, entry }: PlayerState,
   { start, struck }: ReachedPoint,
   story: AnyTrace,
+  isChosen: boolean,
 ): readonly PlayedPoint[] {
   const same = playedPoints.find(({ trace }) => trace === struck.trace);
   const played: PlayedPoint = {
@@ -67,6 +68,7 @@ function withPlayed(
     start,
     endsAt: lastStep(story),
     fate: receiptOf(story, entry, struck.request).fate,
+    isChosen,
     isFirst: !playedPoints.some((each) => each.isWatched && each.start.entry === entry),
     isWatched: same?.isWatched === true,
   };

@@ -14,7 +14,7 @@ import { usualLatency } from '../../../engine/story/reading';
 import type { Scene } from '../../../engine/story/telling';
 import type { PlayerState } from '../contract';
 import { lastBootOf, startOfStory } from './beginning';
-import { withFate } from './fate-scene';
+import { lastScene } from './last-scene';
 import { playsQuickly } from './pace';
 import { toldTrace } from './partly-told';
 import { playedPoint } from './played-point';
@@ -31,7 +31,7 @@ export function headlineScene(state: PlayerState): Scene | null {
   const scene = toldHeadline(state);
   if (scene === null || state.isPlaying || !state.isLive) return scene;
   const isOver = isAtEnd(state) || (state.life !== null && scene.step <= state.life.storyEnd);
-  return isOver ? withFate(scene, state) : scene;
+  return isOver ? lastScene(scene, state) : scene;
 }
 
 function toldHeadline(state: PlayerState): Scene | null {
@@ -95,7 +95,7 @@ export function quickRun(state: PlayerState): RunWithKeys {
   const start = opening !== null && opening.step < state.scriptEnd ? startOfStory(state) : lastBootOf(state);
   const usual = usualLatency(trace);
   const votes = changedVotes(telling.lanes, usual);
-  const restsOn = (key: KeyScene): Scene => withFate(restingScene(key), state, lastStep(trace));
+  const restsOn = (key: KeyScene): Scene => lastScene(restingScene(key), state, lastStep(trace));
   const paced = { telling, restsOn, start, opensInMotion: ofTab !== null, end: endOf(trace), usual };
   const clockOf = oncePer((keys: readonly KeyScene[]) =>
     quickPace({ ...paced, keys, changes: unrushed(votes, keys) }, (scene) => secondsToRead(scene, words)),

@@ -52,7 +52,8 @@ function fateOf(past: CommitPast, asked: ClientRequest<AtomicCommit>): Fate | nu
       ({ process, type, step }) => process === each.id && type === 'precommit' && !hasStoppedSince(past, each.id, step),
     );
   if (decision === 'abort' && asked.outcome?.type !== 'answered' && world.processes.some(mayCommit)) return null;
-  if (decision !== undefined) return { type: decision === 'commit' ? 'tookEffect' : 'dropped' };
+  if (decision !== undefined)
+    return decision === 'commit' ? { type: 'tookEffect' } : { type: 'dropped', how: 'aborted' };
   return asked.outcome !== null && isForgotten(past, tx) ? { type: 'dropped' } : null;
 }
 

@@ -1,6 +1,7 @@
 import type { Story } from '../../../../engine/contract/story';
 import type { ProcessId } from '../../../../engine/kernel/ids';
-import { type CommitProcess, participantOf } from '../../model/processes';
+import { general } from '../../../shared/story';
+import { type CommitProcess, isBlocked, participantOf } from '../../model/processes';
 import type { AtomicCommit } from '../../model/state';
 import { lastActClaims } from './acts';
 import { brokenClaims, lastingDamage } from './broken';
@@ -36,6 +37,18 @@ export const story: Story<AtomicCommit> = {
   tallies,
   period,
   outcome,
+  standing: ({ head: { world } }) =>
+    world.processes.some((each) => isBlocked(world, each)) ? null : general('story.end.noneBlocked', {}),
+  asides: [
+    'untouched',
+    'answered',
+    'timer.commit',
+    'timer.abort',
+    'returns.forgot',
+    'returns.free',
+    'returns.known',
+    'readAtOnce',
+  ],
   write,
   endings,
 };

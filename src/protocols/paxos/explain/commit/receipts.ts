@@ -36,7 +36,8 @@ function fateOf(past: CommitPast, asked: ClientRequest<PaxosCommit>): Fate | nul
   if (decision === 'commit' && isErased) return partlyGone(asked);
   const count = blockedIn(world).length;
   if (count > 0) return { type: 'blocked', count };
-  return decision === undefined ? null : { type: decision === 'commit' ? 'tookEffect' : 'dropped' };
+  if (decision === undefined) return null;
+  return decision === 'commit' ? { type: 'tookEffect' } : { type: 'dropped', how: 'aborted' };
 }
 
 /** The participants in doubt that reach no leader that knows the outcome or can find it. */

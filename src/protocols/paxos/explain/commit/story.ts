@@ -1,7 +1,7 @@
 import type { Story, Token } from '../../../../engine/contract/story';
 import { toArray } from '../../../../engine/kernel/vector';
-import { nameIn } from '../../../../engine/kernel/world';
-import { named, voteToken } from '../../../shared/story';
+import { isRunning, nameIn } from '../../../../engine/kernel/world';
+import { general, named, voteToken } from '../../../shared/story';
 import { firstBalance } from '../../model/commit/protocol';
 import type { CommitMessage, PaxosCommit, Votes } from '../../model/commit/state';
 import { messageName } from '../label';
@@ -40,6 +40,11 @@ const plain: Story<PaxosCommit> = {
   },
   /** Whether rows are locked. This is what a transaction costs the others. */
   period: ({ processes }) => say(processes.some(isInDoubt) ? 'period.locked' : 'period.free'),
+  standing: ({ head }) =>
+    head.world.processes.some((each) => isRunning(each) && isInDoubt(each))
+      ? null
+      : general('story.end.noneBlocked', {}),
+  asides: ['commits', 'undoes', 'abortsUnasked', 'reads'],
   outcome({ head: { world }, milestones }) {
     if (!hasBegun(world)) return null;
     const decided = toArray(milestones).find(({ milestone }) => milestone === 'decided')?.facts.decision;

@@ -77,6 +77,7 @@ const plain: Story<MultiPaxos> = {
   claims,
   electionPart,
   keySentences: () => multiKeySentences,
+  asides: ['givesUp', 'stepsDown', 'slotChosen', 'slotKnown', 'notLeader'],
   place,
   tokens: (message) => named(messageName(message), marksOf(message)),
   tallies,

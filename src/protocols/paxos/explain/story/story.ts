@@ -1,5 +1,6 @@
-import type { Story, Tally, Token } from '../../../../engine/contract/story';
+import type { Past, Story, Tally, Token } from '../../../../engine/contract/story';
 import type { ProcessId } from '../../../../engine/kernel/ids';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { toArray } from '../../../../engine/kernel/vector';
 import { isRunning, nameIn, type World } from '../../../../engine/kernel/world';
 import { named } from '../../../shared/story';
@@ -35,6 +36,11 @@ function ownerOf(ballot: number, { setup }: World<Paxos>): ProcessId | null {
   );
 }
 
+function outcome(past: Past<Paxos>): Sentence {
+  const chosen = chosenIn(past);
+  return chosen === null ? say('outcome.none') : say('outcome.chosen', { value: chosen.value });
+}
+
 /** The story of Paxos, with ballots as eras. */
 export const plainStory: Story<Paxos> = {
   buttons,
@@ -56,10 +62,8 @@ export const plainStory: Story<Paxos> = {
       .filter((tally) => isUnderWay(tally, world));
     return proposing.length > 0 ? proposing : open;
   },
-  outcome(past) {
-    const chosen = chosenIn(past);
-    return chosen === null ? say('outcome.none') : say('outcome.chosen', { value: chosen.value });
-  },
+  outcome,
+  standing: outcome,
   period(world) {
     const ballots = world.processes.map((process) =>
       Math.max(process.disk.stable.promised, contextOf(process)?.proposer.ballot ?? 0),

@@ -4,7 +4,7 @@ import type { Step } from '../../../../engine/kernel/trace';
 import { at, lowerBound, slice } from '../../../../engine/kernel/vector';
 import type { ClientRequest, World } from '../../../../engine/kernel/world';
 import { comingMessages } from '../../../shared/receipts/coming-messages';
-import { actorBefore, targetWhileWaiting } from '../../../shared/receipts/request-history';
+import { actorBefore, ruledOut, targetWhileWaiting } from '../../../shared/receipts/request-history';
 import type { Command } from '../../model/commands';
 import { hasEntry, type Log, type Position, termAt } from '../../model/log';
 import type { Raft } from '../../model/state';
@@ -54,7 +54,7 @@ function fateOf(past: Past<Raft>, asked: ClientRequest<Raft>, entry: Placed): Fa
   if (hasEntry(log, entry)) return commit || index >= entry.index ? { type: 'tookEffect' } : null;
   // The terms in a log never decrease, so no log can have it after a newer entry.
   const isRuledOut = isLeaders || index >= entry.index || Number(termAt(log, index)) > entry.term;
-  if (isRuledOut || !hasCopy(world, entry)) return { type: 'dropped' };
+  if (isRuledOut || !hasCopy(world, entry)) return ruledOut(world, (server) => hasEntry(stableOf(server).log, entry));
   return commit && { type: 'tookEffect' };
 }
 

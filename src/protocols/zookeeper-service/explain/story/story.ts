@@ -39,6 +39,16 @@ export const story: Story<Service> = {
   place,
   tokens,
   offer,
+  asides: [
+    ...(ensemble.asides ?? []),
+    'serverDies',
+    'rejoins',
+    'disconnected',
+    'connected.again',
+    'direct',
+    'created',
+    'done',
+  ],
   fields,
   tallies: (world) => (hasOnlyLateClients(world) ? ensemble.tallies(ensembleWorld(world)) : []),
   terms: [say('term.session'), say('term.expiry'), say('term.watch'), say('term.zxid'), ...(ensemble.terms ?? [])].map(

@@ -3,7 +3,7 @@ import type { Past } from '../../../../engine/contract/story';
 import { take, type Vector } from '../../../../engine/kernel/vector';
 import type { ClientRequest, World } from '../../../../engine/kernel/world';
 import { comingMessages } from '../../../shared/receipts/coming-messages';
-import { actorBefore } from '../../../shared/receipts/request-history';
+import { actorBefore, ruledOut } from '../../../shared/receipts/request-history';
 import { isRead } from '../../model/broadcast/requests';
 import type { Transaction } from '../../model/messages';
 import type { ZooKeeper } from '../../model/state';
@@ -43,7 +43,9 @@ function truthOfWrite(past: Past<ZooKeeper>, { id, step, outcome }: ClientReques
 export function truthOfProposal(past: Past<ZooKeeper>, proposed: Proposed, fails: boolean): Truth {
   const { zxid } = proposed.txn;
   const type = fateOf(past, proposed);
-  return { entry: { label: shortZxid(zxid), era: epochOf(zxid) }, fate: type && { type: fails ? 'dropped' : type } };
+  const entry = { label: shortZxid(zxid), era: epochOf(zxid) };
+  if (type === 'dropped') return { entry, fate: ruledOut(past.head.world, (each) => has(logOf(each), proposed.txn)) };
+  return { entry, fate: type && { type: fails ? 'dropped' : type } };
 }
 
 function fateOf(

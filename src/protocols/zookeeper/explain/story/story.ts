@@ -30,6 +30,7 @@ export const story: Story<ZooKeeper> = {
   claims: claimsWithJoins,
   electionPart,
   keySentences,
+  asides: ['committed', 'silent', 'stranded', 'noticed', 'disconnects', 'stepsDown', 'givesUp', 'notServing'],
   changedVoteCause,
   place,
   fields,
