@@ -24,22 +24,22 @@ function played(setup, presses, script = '') {
 }
 
 it.each([
-  [
-    'servers: 5',
-    'kill wait write wait restore wait',
-    'S5 dies. S5 restarts. S4 leads epoch 2. “create /a” is committed.',
-  ],
-  ['servers: 5', 'kill wait kill wait', 'S4 dies. S3 leads epoch 3.'],
+  ['servers: 5', 'kill wait write wait restore wait', 'S5 dies. S5 restarts. S4 leads epoch 2.'],
+  ['servers: 5', 'kill wait kill wait', '# ZooKeeper, five servers: the leader crashes, then the leader crashes'],
   ['servers: 5', 'split wait', 'S1 S2 S3 / S4 S5. S3 leads epoch 2.'],
   ['servers: 5', 'write wait', 'create /a. Write 1.1 is committed. A crash cannot undo it.'],
-  ['servers: 3; clients: {A: {}, B: {}}', 'kill wait', 'S2 leads. B continues its session on S1.'],
+  ['servers: 3; clients: {A: {}, B: {}}', 'kill wait', 'S3 dies. S2 leads.'],
   ['protocol: raft', 'kill wait', 'S5 dies. S2 leads term 2.'],
-  ['protocol: multi-paxos', 'write kill wait', 'S1 dies. S2 leads. “v1” is committed.'],
+  ['protocol: multi-paxos', 'write kill wait', 'S1 dies. S2 leads. “propose v1” got no answer, but it took effect.'],
   ['protocol: two-phase-commit', 'write kill wait', 'all three participants are blocked.'],
-  ['protocol: two-phase-commit', 'write kill wait restore wait', 'C dies. C restarts. The transfer aborts.'],
+  [
+    'protocol: two-phase-commit',
+    'write kill wait restore wait',
+    'C dies. C restarts. “transfer 10” got no answer, and it was aborted.',
+  ],
   ['protocol: saga', 'write kill wait', 'Order 1 waits for O.'],
-  ['protocol: saga', 'write kill wait restore wait', 'O restarts. Order 1 is cancelled.'],
-])('the title names the last fault and the end of the run: %s, %s', async (setup, presses, end) => {
+  ['protocol: saga', 'write kill wait restore wait', 'O restarts. “buy one item” got no answer, and was compensated.'],
+])('the title names the faults, and the outcome of a single one: %s, %s', async (setup, presses, end) => {
   const [title] = (await reportText(played(setup, presses))).split('\n');
   expect(title.slice(-end.length)).toBe(end);
 });

@@ -56,8 +56,6 @@ export interface Story<P extends ProtocolTypes> {
   readonly terms?: readonly Term[];
   /** The present period, for the time line: "epoch 1", "cannot write". */
   period(world: World<P>): PeriodName;
-  /** Whether a leader still has a quorum, by its own rules. A report asks this if an untimed period names the leader. */
-  canCommit?(leader: Process<P>, world: World<P>): boolean;
   /** How far the decision has got, in a protocol without a lasting leader. Null if none was asked for. */
   outcome?(past: Past<P>): Sentence | null;
   readonly receipts?: Receipts<P>;

@@ -1,21 +1,30 @@
+import type { Receipt } from '../../contract/receipt';
+import type { StepIndex } from '../../kernel/ids';
 import { rewind } from '../../kernel/run';
 import type { Sentence } from '../../kernel/sentence';
 import { toArray } from '../../kernel/vector';
+import { processOf } from '../../kernel/world';
+import { byImportance, fateSentence, isAlarm, isNews } from '../../story/fate-sentences';
+import { isOpen } from '../../story/interrupted';
+import { lastReceipts } from '../../story/receipts';
+import { standingOf } from '../../story/standing';
 import { type Telling, tell } from '../../story/telling';
 import type { StepRange } from '../step-range';
-import { leaderSentences } from './leader-sentences';
+import { faultList } from './fault-list';
 import type { ReportedRun } from './reported-run';
-import { type Episode, summaryOf } from './summary';
+import { type ActLine, type Episode, summaryOf } from './summary';
 
-/** A broken invariant, the last fault with its repair, and what is true at the end of the range. */
+/** A broken invariant comes first. One fault has its outcome, several are only listed, and without one it is the last act. */
 export function defaultTitle(whole: ReportedRun, range: StepRange): readonly Sentence[] {
   const run = { ...whole, trace: rewind(whole.trace, range.to) };
   const telling = tell(run.trace, run.entry.story);
   const { broken, alarm } = violationIn(run, telling, range);
   if (alarm !== undefined) return [...broken, alarm];
   const summary = summaryOf(run, telling, range);
-  const acts = mainActs(summary);
-  return acts.length === 0 ? broken : [...broken, ...acts, ...ending(run, summary, range)];
+  const faults = summary.flatMap(({ act }) => (act?.isFault ? act : []));
+  const [fault, second] = faults;
+  if (second !== undefined) return [...broken, faultList(run, faults)];
+  return [...broken, ...(fault ? withOutcome(run, fault, summary) : withoutFault(run, summary))];
 }
 
 /** The damage can end, so the sentence has its step. Only a violation within the range has an alarm. */
@@ -37,34 +46,41 @@ function violationIn(
   };
 }
 
-/** Without a fault, the last act. The story's own words for a fault can describe a state that has ended since. */
-function mainActs(summary: readonly Episode[]): readonly Sentence[] {
-  const acts = summary.flatMap(({ act }) => act ?? []);
-  const fault = acts.findLast(({ isFault }) => isFault);
-  if (fault === undefined) return acts.slice(-1).map(({ says, event }) => (says.isGeneral ? says : event));
-  const repair = acts.findLast(({ step, isRequest }) => step > fault.step && !isRequest);
-  return repair ? [fault.event, repair.event] : [fault.event];
+function withoutFault({ trace, entry: { story } }: ReportedRun, summary: readonly Episode[]): readonly Sentence[] {
+  const { act, lines = [] } = summary.at(-1) ?? {};
+  if (!act) return [];
+  const isOwn = !act.says.isGeneral;
+  const told = lines.at(-1)?.says ?? (isOwn && act.isRequest && act.kind !== 'act.request' ? act.says : null);
+  const ending = story.outcome?.(trace) ?? (act.isRequest ? null : standingOf(trace, story)) ?? told;
+  return [isOwn ? act.event : act.says, ...(ending ? [ending] : [])];
 }
 
-/** It asks the world first, because the last sentence of the story can be about an act or a straggler. */
-function ending(run: ReportedRun, summary: readonly Episode[], range: StepRange): readonly Sentence[] {
-  const {
-    trace,
-    entry: { story },
-  } = run;
-  const { act, lines = [] } = summary.at(-1) ?? {};
-  const line = lines.at(-1) ?? (act?.isRequest && !act.says.isGeneral && act.kind !== 'act.request' ? act : undefined);
-  const told = line ? [line.says] : [];
-  const waiting = story.waiting?.(trace);
-  const wait = line && waiting?.keeps.includes(line.kind) ? line.says : waiting?.claim.says;
-  const outcome = story.outcome?.(trace);
-  if (outcome) return wait ? [outcome, wait] : [outcome];
-  if (act?.isRequest && !summary.some((each) => each.act?.isFault)) return told;
-  const led = leaderSentences(run, range);
-  if (led === null) return wait ? [wait] : told;
-  if (led.write !== null) return [led.leads, led.write];
-  // Only the story knows what has become of clients, and of a request without an entry.
-  const hasClients = story.logs?.(trace.head.world).rows.length !== trace.setup.processes.length;
-  const isNews = (hasClients || act?.isRequest) && line?.actor !== led.leader && line?.kind !== 'waiting';
-  return isNews ? [led.leads, ...told] : [led.leads];
+/** Each receipt can cost a replay of some steps. */
+const mostReceipts = 200;
+
+/** The fault, its repair, how the cluster stands, and the request that the fault has hit. A later request is another story. */
+function withOutcome(
+  { trace, entry, words }: ReportedRun,
+  fault: ActLine,
+  summary: readonly Episode[],
+): readonly Sentence[] {
+  const { story } = entry;
+  const later = summary.filter(({ act }) => act !== null && act.step >= fault.step);
+  const repair = later.findLast(({ act }) => act !== fault && !act?.isRequest)?.act;
+  const hits = lastReceipts(trace, entry, mostReceipts).filter((each) => isHit(each, fault.step));
+  // Without a log, the outcome of the request is the result, even if its client knows it.
+  const [hit] = byImportance(hits.filter((each) => !isOpen(each) && (isNews(each) || !story.logs)));
+  const line = later.at(-1)?.lines.at(-1);
+  // Only the story knows what has become of a client, why somebody is blocked, and how far an election has got.
+  const isClient = 'process' in fault.done && processOf(trace.head.world, fault.done.process)?.kind === 'client';
+  const isOwn = line !== undefined && (isClient || story.waiting?.(trace)?.keeps.includes(line.kind));
+  const standing = isOwn ? line.says : hit && !story.logs ? null : (standingOf(trace, story) ?? line?.says);
+  return [fault.event, repair?.event, standing, hit && fateSentence(hit, words)].flatMap((each) => each ?? []);
+}
+
+/** A write that was in progress at the fault, or that it has harmed later. */
+function isHit(receipt: Receipt, fault: StepIndex): boolean {
+  const { askedAt, heardAt, fate } = receipt;
+  if (askedAt > fault || fate === null) return false;
+  return (heardAt ?? fault) >= fault || isAlarm(receipt);
 }

@@ -1,3 +1,4 @@
+import { isHoldBack } from '../../contract/crash-point';
 import type { Claim } from '../../contract/story';
 import type { Act } from '../../kernel/act';
 import type { StepIndex } from '../../kernel/ids';
@@ -11,6 +12,7 @@ import { withoutHandling } from '../../story/without-handling';
 import { isIn, type StepRange } from '../step-range';
 import { actSentence } from './act-sentence';
 import { joined } from './blocks';
+import { heldWrite } from './held-write';
 import type { ReportedRun } from './reported-run';
 
 /** An act, and what follows up to the next one. */
@@ -26,7 +28,8 @@ export interface SummaryLine extends Pick<Claim, 'kind' | 'actor' | 'says' | 'be
   readonly step: StepIndex;
 }
 
-interface ActLine extends SummaryLine {
+export interface ActLine extends SummaryLine {
+  readonly done: Act<ProtocolTypes>;
   readonly isFault: boolean;
   readonly isRequest: boolean;
   /** Only what was done, without its results. */
@@ -68,7 +71,15 @@ export function summaryOf(run: ReportedRun, telling: Telling, range: StepRange):
     // Only the story has a sentence for several acts at once.
     const isGroup = own?.claim.firstStep !== undefined || (done.act.type === 'cut' && line.says.isGeneral);
     const event = isGroup ? line.says : done.says;
-    const act = { ...line, event, isFault: isFault(done.act), isRequest: done.act.type === 'request' };
+    const held = 'process' in done.act && isFault(done.act) ? heldWrite(run, done.act.process, done.step) : null;
+    const act = {
+      ...line,
+      because: held ?? line.because,
+      done: done.act,
+      event,
+      isFault: isFault(done.act),
+      isRequest: done.act.type === 'request',
+    };
     return { act, ...courseOf(keys, telling, own) };
   });
 }
@@ -83,14 +94,14 @@ export const sentencesText = (sentences: readonly (Sentence | null)[], words: Re
       ),
   );
 
-/** Of several acts that one sentence tells, such as all repairs at once, only the last remains. */
+/** Of several acts that one sentence tells, such as all repairs at once, only the last remains. The delays of a crash point are no acts. */
 function actsIn(run: ReportedRun, range: StepRange, scenes: readonly Scene[]): readonly DoneAct[] {
   const groups = scenes.filter(({ claim }) => claim.firstStep !== undefined && !isNote(claim));
   const merged = mergedActs(run, scenes);
   return toArray(run.trace.interventions).flatMap(({ act, step }) => {
     const isGrouped =
       merged.has(step) || groups.some(({ claim }) => Number(claim.firstStep) <= step && step < Number(claim.step));
-    const says = isIn(range, step) && !isGrouped ? actSentence(run, act, step) : null;
+    const says = isIn(range, step) && !isGrouped && !isHoldBack(act) ? actSentence(run, act, step) : null;
     if (says === null) return [];
     // In the table of steps, a column names the process that gets a request.
     return { act, step, says: act.type === 'request' ? { ...says, id: 'export.report.requestTo' } : says };

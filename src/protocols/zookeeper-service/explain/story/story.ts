@@ -8,9 +8,9 @@ import { logs } from '../../../zookeeper/explain/story/logs';
 import { story as ensemble } from '../../../zookeeper/explain/story/story';
 import type { ZooKeeper } from '../../../zookeeper/model/state';
 import { isConnected } from '../../model/client/state';
-import { clientOf, clientsIn, serverOf, serversIn } from '../../model/servers-only';
+import { clientOf, clientsIn, serversIn } from '../../model/servers-only';
 import type { Service } from '../../model/state';
-import { canCommit, hasLost, lastKnown, serves, sessionOf, tellerIn } from '../overview';
+import { hasLost, lastKnown, serves, sessionOf, tellerIn } from '../overview';
 import { buttons, usualRequest } from './buttons';
 import { claims } from './claims';
 import { clientFace } from './client-face';
@@ -80,10 +80,6 @@ export const story: Story<Service> = {
       return { ...say('period.serving', { name: nameIn(world, teller.self) }), isUntimed: true };
     // Nobody can write during the outage that follows, so the first few milliseconds would say too little.
     return world.processes.some(serves) ? { ...say('period.vacant'), isUntimed: true } : say('period.outage');
-  },
-  canCommit(leader, world) {
-    const server = serverOf(leader);
-    return server !== null && canCommit(world, server);
   },
   holders: (world) =>
     clientsIn(world).flatMap((each) =>

@@ -1,8 +1,7 @@
 import { expect, it } from 'vitest';
 import { entries } from '../../../cli/entries';
-import { createTranslator } from '../../../engine/i18n/translator';
 import { perform } from '../../../engine/scenario/play';
-import { defaultTitle } from '../../../engine/trace-formats/report/default-title';
+import { standingOf } from '../../../engine/story/standing';
 import { scriptOf } from '../../shared/test/script';
 
 const weights = (heavy: string): string => `servers: 3\nconfig: {groups: [[S1, S2, S3]], weights: {${heavy}: 5}}`;
@@ -16,11 +15,10 @@ it.each([
   ['a majority that is too light', false, weights('S1'), 'isolate S1'],
   ['a majority in one of three groups', false, groups, 'isolate S1\nisolate S2'],
   ['only the old half of a joint quorum', false, reconfig, 'isolate S1\nA reconfig -remove 2\nrun 50ms\nisolate A'],
-])('the title of a report says that a server with %s leads: %s', (_, leads, setup, faults) => {
+])('the end of a story says that a server with %s leads: %s', (_, leads, setup, faults) => {
   const script = scriptOf(`---\n${setup}\nclients: {A: {servers: [S3]}}\n---\nrun settled\n${faults}\n`, entries);
   const { trace } = perform(script);
   const { entry } = script;
   expect(entry.story.period(trace.head.world).values.name).toMatch(/S[35]/);
-  const title = defaultTitle({ trace, entry, words: createTranslator('en') }, { from: 0, to: trace.steps.length - 1 });
-  expect(title.some(({ id }) => id === 'export.report.title.leads')).toBe(leads);
+  expect(/^story\.(end\.leads|minority)$/.test(standingOf(trace, entry.story)?.id ?? '')).toBe(leads);
 });
