@@ -22,7 +22,7 @@ export interface Receipt {
   readonly id: RequestId;
   /** A server, or a client that is a process itself. */
   readonly target: ProcessId;
-  /** Such as "create /a" or "transfer 2". */
+  /** Such as "create /a" or "transfer 10". */
   readonly name: Sentence;
   readonly askedAt: StepIndex;
   readonly heard: Heard;
@@ -46,6 +46,8 @@ export type Availability = 'writable' | 'recovering' | 'stuck';
 export interface Receipts<P extends ProtocolTypes> {
   /** A fate can change again after a wipe or with a rule off, so never cache it. A confirmed request that is `dropped` shows as `lost`. */
   truth(past: Trace<P>, request: ClientRequest<P>): Truth;
+  /** Whether a request only prepares a process, such as one that makes it vote No. No client has asked for that, so it has no receipt. */
+  isSetting?(request: P['request']): boolean;
   /** Why a request can stay undecided although no process waits. */
   readonly whyOpen?: Sentence;
   /** Without it, a run has no outages. */

@@ -15,7 +15,7 @@ const ranks: readonly (Fate['type'] | 'open')[] = [
   'otherValue',
   'open',
 ];
-const longestName = 18;
+const longestName = 19;
 const mostNamed = 2;
 
 const typeOf = ({ fate }: Receipt): (typeof ranks)[number] => fate?.type ?? 'open';

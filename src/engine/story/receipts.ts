@@ -5,7 +5,7 @@ import { assert } from '../kernel/assert';
 import type { ProcessId, RequestId } from '../kernel/ids';
 import type { ProtocolTypes } from '../kernel/protocol';
 import type { Sentence } from '../kernel/sentence';
-import { at, toArray } from '../kernel/vector';
+import { at } from '../kernel/vector';
 import { requestLabel } from './request-label';
 
 type Teller<P extends ProtocolTypes> = Pick<ProtocolEntry<P>, 'portrait' | 'story'>;
@@ -45,7 +45,12 @@ export function lastReceipts<P extends ProtocolTypes>(
   count: number,
 ): readonly Receipt[] {
   const { requests } = past.head.world;
-  return toArray(requests, Math.max(0, requests.length - count)).map(({ id }) => receiptOf(past, entry, id));
+  const receipts: Receipt[] = [];
+  for (let i = requests.length - 1; i >= 0 && receipts.length < count; i--) {
+    const asked = at(requests, i);
+    if (asked && !entry.story.receipts?.isSetting?.(asked.request)) receipts.push(receiptOf(past, entry, asked.id));
+  }
+  return receipts.reverse();
 }
 
 /** The receipt of the last call of a client that is a process, whether the user or a recipe has made it. */

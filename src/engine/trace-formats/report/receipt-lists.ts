@@ -20,7 +20,8 @@ export function* receiptLists(run: ReportedRun, telling: Telling, range: StepRan
   const { requests } = past.head.world;
   const count = Math.max(0, requests.length - mostReceipts);
   const receipts: RichText[] = count > 0 ? [words('export.report.earlier', { count })] : [];
-  for (const { id } of slice(requests, count)) {
+  for (const { id, request } of slice(requests, count)) {
+    if (entry.story.receipts.isSetting?.(request)) continue;
     const receipt = receiptOf(past, entry, id);
     const isOver =
       (receipt.heardAt ?? range.from) < range.from && receipt.heard !== 'noAnswer' && tagOf(receipt) === null;

@@ -6,6 +6,7 @@ import { contextOf, isBlocked, isParticipant, placeOf } from '../model/processes
 import { decisionIn, type LogRecord, type Stable } from '../model/records';
 import type { AtomicCommit, CommitContext, CoordinatorContext, ParticipantContext } from '../model/state';
 import { diagrams } from './diagrams';
+import { transferLabel } from './dialect/request-words';
 import { coordinatorId } from './dialect/setup-reader';
 import { label } from './label';
 import { manner } from './manner';
@@ -25,6 +26,7 @@ export const portrait = portraitOf<AtomicCommit>({
   ...{ ...manner, families, process: processFigure, details },
   ownTexts,
   label,
+  requestLabel: transferLabel,
   // Readers know the basic variant only by what it lacks.
   variant: ({ config: { variant, cooperation } }) => {
     const name = variant !== 'presumed-nothing' ? variant : cooperation ? 'asking' : 'alone';

@@ -2,6 +2,7 @@ import type { VerbHelp } from '../../../../engine/contract/dialect';
 import { unreachable } from '../../../../engine/kernel/assert';
 import { processId } from '../../../../engine/kernel/ids';
 import type { ReadWords } from '../../../../engine/kernel/read-result';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { fail, helpIn, type Words } from '../../../shared/words';
 import type { CommitRequest } from '../../model/state';
 
@@ -52,4 +53,11 @@ export function writeRequest(request: CommitRequest): string {
     default:
       return unreachable(request);
   }
+}
+
+/** A transfer as it is typed, in the language of the reader. */
+export function transferLabel(request: CommitRequest): Sentence | null {
+  if (request.type !== 'transfer') return null;
+  const { amount, payer } = request;
+  return { id: 'story.transfer', values: { amount, payer: payer === usualPayer ? 'none' : `P${payer}` } };
 }

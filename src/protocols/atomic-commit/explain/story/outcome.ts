@@ -1,5 +1,5 @@
 import type { Sentence } from '../../../../engine/kernel/sentence';
-import { last } from '../../../../engine/kernel/vector';
+import { last, toArray } from '../../../../engine/kernel/vector';
 import { comingMessages } from '../../../shared/receipts/coming-messages';
 import { transactionId } from '../../model/messages';
 import { contextOf } from '../../model/processes';
@@ -12,7 +12,8 @@ export function outcome(past: CommitPast): Sentence | null {
   const { requests, processes } = past.head.world;
   const newest = last(requests);
   if (newest?.request.type !== 'transfer') return null;
-  const sentence = (state: string): Sentence => say('outcome', { state, isOnly: requests.length === 1 });
+  const isOnly = toArray(requests).filter(({ request }) => request.type === 'transfer').length === 1;
+  const sentence = (state: string): Sentence => say('outcome', { state, isOnly });
   const course = courseOf(past, requests.length);
   if (course === null) return sentence(newest.outcome?.type === 'lost' ? 'lost' : 'queued');
   const saved = processes.flatMap(({ disk }) => decisionIn(disk.stable.log, transactionId(course.tx)) ?? []);

@@ -16,9 +16,8 @@ import { blockedIn } from './standing';
 
 export const receipts: Receipts<AtomicCommit> = {
   truth: (past, asked) =>
-    asked.request.type === 'transfer'
-      ? { name: { id: 'story.transfer', values: { number: asked.id + 1 } }, fate: fateOf(past, asked) }
-      : { fate: null, isRead: true },
+    asked.request.type === 'transfer' ? { fate: fateOf(past, asked) } : { fate: null, isRead: true },
+  isSetting: ({ type }) => type === 'refuse' || type === 'fail',
 };
 
 function fateOf(past: CommitPast, asked: ClientRequest<AtomicCommit>): Fate | null {

@@ -19,6 +19,8 @@ export const portrait = portraitOf<PaxosCommit>({
   },
   diagrams,
   label: commitLabel,
+  requestLabel: (request) =>
+    request.type === 'transfer' ? { id: 'story.transfer', values: { amount: request.amount, payer: 'none' } } : null,
 });
 
 const votesText = (votes: readonly (Vote | null)[]): string => votes.map(textOf).join(', ');

@@ -10,9 +10,8 @@ import { type CommitPast, contextOf, isInDoubt, type Member, outcomeIn, stableOf
 
 export const receipts: Receipts<PaxosCommit> = {
   truth: (past, asked) =>
-    asked.request.type === 'transfer'
-      ? { name: { id: 'story.transfer', values: { number: asked.id + 1 } }, fate: fateOf(past, asked) }
-      : { fate: null, isRead: true },
+    asked.request.type === 'transfer' ? { fate: fateOf(past, asked) } : { fate: null, isRead: true },
+  isSetting: ({ type }) => type === 'refuse',
 };
 
 function fateOf(past: CommitPast, asked: ClientRequest<PaxosCommit>): Fate | null {

@@ -1,0 +1,28 @@
+import { expect, it } from 'vitest';
+import { createTranslator } from '../../src/engine/i18n/translator';
+import { last } from '../../src/engine/kernel/vector';
+import { lastReceipts } from '../../src/engine/story/receipts';
+import { tell } from '../../src/engine/story/telling';
+import { actSentence } from '../../src/engine/trace-formats/report/act-sentence';
+import { receiptLists } from '../../src/engine/trace-formats/report/receipt-lists';
+import { runOf } from './runs';
+
+it.each([
+  ['two-phase-commit', 'P3 refuse; C transfer 10', 'en', 'transfer 10'],
+  ['two-phase-commit', 'P3 fail; C transfer 10', 'zh-CN', '转账 10'],
+  ['three-phase-commit', 'P3 refuse; C transfer 7 from P2', 'en', 'transfer 7 from P2'],
+  ['paxos-commit', 'P3 refuse; P1 transfer 10', 'zh-CN', '转账 10'],
+] as const)(
+  'in %s, %s has one receipt, with the name that the report has in %s: %s',
+  (protocol, commands, language, name) => {
+    const run = { ...runOf(`protocol: ${protocol}`, `${commands}; run settled`), words: createTranslator(language) };
+    const { trace, entry, words } = run;
+    const { act, step } = last(trace.interventions);
+    expect(lastReceipts(trace, entry, 5).map((each) => words(each.name))).toEqual([name]);
+    expect(words(actSentence(run, act, step))).toContain(name);
+    const lists = [...receiptLists(run, tell(trace, entry.story), { from: 0, to: trace.steps.length - 1 })];
+    expect(lists.flatMap((block) => block?.items ?? [])).toEqual([
+      [{ text: expect.stringContaining(`“${name}”`), isBold: false }],
+    ]);
+  },
+);
