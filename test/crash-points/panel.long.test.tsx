@@ -43,6 +43,28 @@ describe('the panel of crash points', () => {
   });
 
   it.each([
+    ['zookeeper', 4, ''],
+    ['service', 4, ''],
+    ['raft', 4, ''],
+    ['multi', 4, ''],
+    ['zookeeper', 5, 'crash S1; run settled'],
+    ['paxos', 3, 'crash A3'],
+  ])(
+    'offers no other try in %s of size %i after "%s", because each quorum has the write',
+    async (kind, size, commands) => {
+      const { points } = await contentOf(idleCluster(kind, { size, commands }), true);
+      const { canRetry, outcome } = points.find(({ id }) => id.startsWith('one-'));
+      expect([canRetry, outcome.after.text]).toEqual([false, expect.stringMatching(/^took effect$/)]);
+    },
+  );
+
+  it('says that 3PC commits if all have PreCommit, and blames the rule for the restart', async () => {
+    const { points } = await contentOf(idleCluster('book'), true);
+    const { summary, after } = points.find(({ id }) => id === 'precommit-to-all').outcome;
+    expect([summary.text, after.text]).toEqual(['committed', 'C aborts, by Ensemble’s rule']);
+  });
+
+  it.each([
     ['twoPhase', '', /^$/],
     ['zookeeper', '', /^Power cut: the outage/],
     ['book', '', /network cut/],

@@ -48,7 +48,11 @@ export interface CrashPoint<P extends ProtocolTypes = ProtocolTypes> {
   /** Kill plays this point on an idle cluster. */
   readonly isStar?: true;
   /** The protocol does not guarantee its outcome. */
-  readonly varies?: true;
+  readonly varies?: boolean;
+  /** Whether it does in this cluster, because every quorum that is left has the request. */
+  isCertainIn?(world: World<P>): boolean;
+  /** Replaces “inconsistent” if the request takes effect, and only the rule for the victim's restart undoes that. */
+  readonly restartFlaw?: Sentence;
   /** The id of another point, if both are the same moment in this cluster. Then only that one is listed. */
   sameAs?(world: World<P>): string | null;
   /** Replaces `name` in a cluster where that would be false or unclear. */

@@ -19,7 +19,11 @@ async function download(load: () => Promise<CrashTable>): Promise<CrashTable> {
 export const listPoints = ({ points }: CrashTable, world: AnyWorld): readonly CrashPoint[] =>
   points
     .filter((point) => !point.sameAs?.(world))
-    .map((point) => ({ ...point, name: point.nameIn?.(world) ?? point.name }));
+    .map((point) => ({
+      ...point,
+      name: point.nameIn?.(world) ?? point.name,
+      varies: point.varies === true && !point.isCertainIn?.(world),
+    }));
 
 /** The listed point that stands for this id. */
 export function findPoint(table: CrashTable, world: AnyWorld, id: string): CrashPoint | null {

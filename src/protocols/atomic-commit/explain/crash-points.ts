@@ -79,6 +79,7 @@ export const threePhaseTable: CrashTable<AtomicCommit> = {
     {
       id: 'precommit-to-all',
       name: say('point.preCommitToAll'),
+      restartFlaw: say('point.restartFlaw'),
       phase: preCommit,
       fault: 'crash',
       when: (now) => sentTo(now, 'PreCommit').length === everyone(now),

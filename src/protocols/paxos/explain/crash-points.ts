@@ -3,6 +3,7 @@ import type { ProcessId } from '../../../engine/kernel/ids';
 import { at } from '../../../engine/kernel/vector';
 import { processOf } from '../../../engine/kernel/world';
 import { carries, reached } from '../../shared/crash-points/progress';
+import { hasQuorumWithout } from '../../shared/crash-points/quorum-without';
 import { receivers } from '../../shared/crash-points/receivers';
 import { isEnough } from '../model/is-enough';
 import { needed } from '../model/quorums';
@@ -36,6 +37,10 @@ export const crashTable: CrashTable<Paxos> = {
       delays: (packet, now) =>
         carries(packet, 'Accept') && packet.to !== receivers(now, now.world.setup.config.acceptors)[0],
       varies: true,
+      isCertainIn: (world) =>
+        !hasQuorumWithout(world, world.setup.config.acceptors, 1, (ids) =>
+          isEnough(world.setup.config, 'promise', ids),
+        ),
       sameAs: ({ setup: { config } }) => (needed(config.quorums, config.acceptors, 'accept') === 1 ? 'chosen' : null),
     },
     {

@@ -5,6 +5,7 @@ import type { Sentence } from '../../../engine/kernel/sentence';
 import type { Process, World } from '../../../engine/kernel/world';
 import { majority } from '../quorum';
 import { carries } from './progress';
+import { hasQuorumWithout } from './quorum-without';
 import { receivers } from './receivers';
 
 type Ids = readonly ProcessId[];
@@ -15,6 +16,8 @@ export interface Replication<P extends ProtocolTypes> {
   readonly message: P['message']['type'];
   voters(world: World<P>): Ids;
   isQuorum(world: World<P>, ids: Ids): boolean;
+  /** Whether these can elect a leader, if that takes another quorum. */
+  canElect?(world: World<P>, ids: Ids): boolean;
   /** Whether the log on its disk has the write. */
   hasSaved(server: Process<P>, progress: Progress<P>): boolean;
   /** Whether a snapshot has replaced the place of the write in its log. */
@@ -47,6 +50,8 @@ export const logTable = <P extends ProtocolTypes>(log: Replication<P>): CrashTab
       fault: 'die',
       ...savedBy(log, (_, ids) => ids.length === 2),
       varies: true,
+      isCertainIn: (world) =>
+        !hasQuorumWithout(world, log.voters(world), 2, (ids) => (log.canElect ?? log.isQuorum)(world, ids)),
       sameAs: (world) => (quorumSize(log, world) <= 2 ? 'majority' : null),
     },
     {

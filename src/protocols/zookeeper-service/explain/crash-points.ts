@@ -22,6 +22,7 @@ export const crashTable: CrashTable<Service> = {
     delays: (packet, progress) =>
       point.delays?.(packet as unknown as InFlight<ZooKeeper>, ofServers(progress)) === true,
     sameAs: (world) => point.sameAs?.(serversIn(world)) ?? null,
+    isCertainIn: (world) => point.isCertainIn?.(serversIn(world)) === true,
     nameIn: (world) => point.nameIn?.(serversIn(world)) ?? null,
   })),
   stateOf({ id }, progress, fate) {

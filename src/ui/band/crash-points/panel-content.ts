@@ -1,4 +1,4 @@
-import type { Aftermath, CrashOutcome, CrashTable } from '../../../engine/contract/crash-point';
+import type { Aftermath, CrashOutcome, CrashPoint, CrashTable } from '../../../engine/contract/crash-point';
 import type { Heard } from '../../../engine/contract/receipt';
 import type { Translate } from '../../../engine/i18n/translator';
 import { fateText, heardText, tagOf } from '../../../engine/story/receipts';
@@ -92,7 +92,7 @@ function shownPoint(row: CrashRow, table: CrashTable, showsAll: boolean, t: Tran
     isPlayed,
     canRetry: varies && status === 'shown',
     status,
-    outcome: outcome !== null && status === 'shown' ? shownOutcome(outcome, table, varies, t) : null,
+    outcome: outcome !== null && status === 'shown' ? shownOutcome(outcome, table, point, t) : null,
   };
 }
 
@@ -103,7 +103,12 @@ function statusOf(row: CrashRow, showsAll: boolean): ShownPoint['status'] {
   return row.isPlayed ? 'watching' : 'guess';
 }
 
-function shownOutcome({ during, after }: CrashOutcome, table: CrashTable, varies: boolean, t: Translate): ShownOutcome {
+function shownOutcome(
+  { during, after }: CrashOutcome,
+  table: CrashTable,
+  { varies, restartFlaw }: CrashPoint,
+  t: Translate,
+): ShownOutcome {
   const within = (name: string, { text, tone }: Verdict): Verdict => ({
     text: t(`crash-points.${name}`, { deed: text }),
     tone,
@@ -114,12 +119,13 @@ function shownOutcome({ during, after }: CrashOutcome, table: CrashTable, varies
   };
   const [first, last] = [verdictAt(during), verdictAt(after)];
   const showsLater = during.fate === null ? after.fate !== null : first.tone !== 'bad' && last.tone === 'bad';
+  const flaw = during.fate?.type === 'tookEffect' && after.fate?.type === 'inconsistent' ? restartFlaw : undefined;
   return {
     heard: during.heard,
     members: during.members,
     during: first,
-    after: last,
-    summary: showsLater ? within('later', last) : first,
+    after: flaw ? { ...last, text: t(flaw) } : last,
+    summary: showsLater && !flaw ? within('later', last) : first,
   };
 }
 

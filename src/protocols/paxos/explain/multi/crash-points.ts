@@ -10,6 +10,7 @@ export const crashTable: CrashTable<MultiPaxos> = {
     message: 'Accept',
     voters: ({ setup }) => setup.config.acceptors,
     isQuorum: ({ setup }, ids) => isEnough(setup.config, 'accept', ids),
+    canElect: ({ setup }, ids) => isEnough(setup.config, 'promise', ids),
     hasSaved: ({ disk }, { request }) => toArray(disk.stable.slots.votes).some((vote) => vote?.request === request),
     knowsCommit: isConfirmed,
   }),
