@@ -26,7 +26,10 @@ export function pointStory(
   const nextAct = at(currentTrace(state).interventions, trace.interventions.length);
   const end = Math.min(endsAt + 1, nextAct?.step ?? Number.POSITIVE_INFINITY);
   const headline = point.headline && { id: point.headline.id, values: headlineValues(played) };
-  const before = keys.filter(({ step }) => step < struckAt);
+  const before = withAnnouncement(
+    keys.filter(({ step }) => step < struckAt),
+    played,
+  );
   const after = keys.filter(({ step }) => step >= end);
   const told = keys
     .filter(({ step }) => step >= struckAt && step < end)
@@ -42,6 +45,17 @@ export function pointStory(
     if (ending - secondAt(clock, instantOf(trace, askedAt)) <= mostSeconds) return whole;
   }
   return [...before, ...withShortElection(own, electionPart).map((key) => ({ ...key, isRushed: true })), ...after];
+}
+
+/** Kill seems not to work if the request that it needs begins without a word. */
+function withAnnouncement(keys: readonly KeyScene[], played: PlayedPoint): readonly KeyScene[] {
+  const { isChosen, askedAt, start, world, victim } = played;
+  const position = keys.findIndex(({ step }) => step === askedAt);
+  const key = keys[position];
+  if (isChosen || key === undefined) return keys;
+  const values = { name: nameIn(world, victim), request: start.table.request };
+  const says = { id: start.isReplay ? 'story.point.goesBack' : 'story.point.beginsFirst', values };
+  return keys.with(position, { ...key, claim: { ...key.claim, says, because: key.claim.says } });
 }
 
 function withElection(keys: readonly KeyScene[], { trace }: PlayedPoint, state: PlayerState): readonly KeyScene[] {
