@@ -40,6 +40,8 @@ export interface PlayerState extends MadeRun, View, Manner {
   /** Whether Play shows this run. There it has no end: the cluster goes on after its story, and playing never rewinds. */
   readonly isLive: boolean;
   readonly isTalk: boolean;
+  /** Whether it stands next to another run. There it has no buttons below its cards. */
+  readonly isCompared: boolean;
   /** The user's choice of the slow pace, for every run. */
   readonly explainsEveryStep: boolean;
   /** Whether this run has the slow pace until the user acts. */

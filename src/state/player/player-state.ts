@@ -46,6 +46,7 @@ export const resting = {
   seeks: 0,
   isLive: false,
   isTalk: false,
+  isCompared: false,
   explainsEveryStep: false,
   life: null,
   partlyTold: null,

@@ -236,6 +236,32 @@ describe('an act in one of two runs', () => {
     expectTogether();
   });
 
+  it.each([
+    ['crash S3', { name: 'S3', role: 'leader', number: 1 }],
+    ['crash S2', { name: 'S2', role: 'leader', number: 2 }],
+    ['crash S1', undefined],
+    ['crash leader', undefined],
+  ])('says if %s hits the leader of only one run', (command, values) => {
+    runs = [playerOf(text(''), clock), playerOf(`${text('')}crash S3\nrun settled\nstart S3\nrun settled\n`, clock)];
+    page = createPage(runs[0]);
+    beginLockStep(page, runs[1], clock);
+    of(1).toEnd();
+    setMirrored(page, true);
+    of(0).command(command);
+    const { notice } = of(0);
+    expect(notice?.id === 'lock-step.otherRole' ? notice.values : undefined).toEqual(values);
+  });
+
+  it('is not asked for by a note, because a comparison has no buttons', () => {
+    runs = [playerOf(`${text('')}note "Your turn: press Kill."\n`, clock), playerOf(text(''), clock)];
+    const hasNote = (): boolean => [...slice(toldRun(of(0)).telling.scenes)].some(({ claim }) => claim.kind === 'note');
+    page = createPage(runs[0]);
+    beginLockStep(page, runs[1], clock);
+    expect(hasNote()).toBe(false);
+    endPair(page);
+    expect(hasNote()).toBe(true);
+  });
+
   it('reports it if the act is not possible in the other, and changes nothing', () => {
     of(0).toEnd();
     of(1).command('crash S2');

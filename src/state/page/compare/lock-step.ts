@@ -14,6 +14,7 @@ import { toldRun } from '../../player/story/told-run';
 import type { PageStore } from '../contract';
 import { alignedStops, stopBeside, stopsOf } from './aligned-stops';
 import { jointReading } from './joint-reading';
+import { otherRoleNotice } from './other-role';
 import { changePair, lookAt, type Offer, type Pair, pairOf } from './pair';
 import { startOfComparison, stopAfter, stopBefore } from './stops';
 
@@ -51,7 +52,8 @@ export function joinRuns(page: PageStore, second: PlayerStore, clock: Clock, cru
   const alone = runs.map((run) => run.getState());
   const scenes = scenesOfAll(page, runs);
   const { stopAt, seek } = joint[0] ?? first.getState();
-  for (const [i, run] of runs.entries()) run.setState(rejoining(runs, seek, { ...joint[i], ...scenes }));
+  for (const [i, run] of runs.entries())
+    run.setState({ ...rejoining(runs, seek, { ...joint[i], ...scenes }), isCompared: true });
   const stopApart = (ours: Instant, theirs: Instant): void => {
     stopAt(ours);
     const state = second.getState();
@@ -79,7 +81,7 @@ export function joinRuns(page: PageStore, second: PlayerStore, clock: Clock, cru
     for (const [i, run] of runs.entries()) {
       const [transport] = createTransports([storeOver(run.getState, run.setState)], clock);
       const { nextScene, previousScene } = alone[i] ?? run.getState();
-      run.setState({ ...transport, nextScene, previousScene });
+      run.setState({ ...transport, nextScene, previousScene, isCompared: false });
     }
   };
   second.getState().setSpeed(first.getState().speed);
@@ -190,10 +192,13 @@ function offer(page: PageStore, made: Offer): void {
   else changePair(page, { offer: made });
 }
 
-function repeat(page: PageStore, { runs }: Pair, { to, text }: Offer): boolean {
+function repeat(page: PageStore, { runs }: Pair, offered: Offer): boolean {
+  const { to, text } = offered;
   isRepeating = true;
   try {
+    const notice = otherRoleNotice(runs, offered);
     const isDone = runs[to].getState().command(text);
+    if (isDone && notice !== null) runs[otherSide(to)].getState().tell(notice);
     // The page shows the problems of the current run.
     if (!isDone) lookAt(page, to);
     return isDone;

@@ -8,7 +8,7 @@ import type { Note } from '../../../engine/runs/made-run';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { endOf, lastStep } from '../../../engine/runs/timeline';
 import { type Chapter, chaptersOf } from '../../../engine/story/chapters';
-import { type SaidNote, withNotes } from '../../../engine/story/notes';
+import { onPaper, type SaidNote, withNotes } from '../../../engine/story/notes';
 import { type PacedReading, type Reading, readingOf, usualLatency } from '../../../engine/story/reading';
 import { type Scene, type Telling, tell } from '../../../engine/story/telling';
 import { withoutHandling } from '../../../engine/story/without-handling';
@@ -29,7 +29,7 @@ export interface ToldRun {
 type Told = Pick<
   PlayerState,
   'branches' | 'branch' | 'entry' | 'scenario' | 'notes' | 'scriptEnd' | 'language' | 'isWorkbench'
->;
+> & { readonly isCompared?: boolean };
 export interface PacedRun extends ToldRun {
   readonly reading: PacedReading;
 }
@@ -38,16 +38,21 @@ interface Known extends PacedRun {
   readonly notes: readonly Note[];
   readonly language: Language;
   readonly scriptEnd: number;
+  readonly isCompared: boolean;
 }
 /** One entry for each of two runs. */
 let known: readonly Known[] = [];
 
 export function toldRun(state: Told): PacedRun {
   const trace = toldTrace(state);
-  const { notes, language, scriptEnd } = state;
+  const { notes, language, scriptEnd, isCompared = false } = state;
   const isKnown = (one: Known): boolean =>
-    one.trace === trace && one.notes === notes && one.language === language && one.scriptEnd === scriptEnd;
-  const found = known.find(isKnown) ?? { trace, notes, language, scriptEnd, ...told(state, trace) };
+    one.trace === trace &&
+    one.notes === notes &&
+    one.language === language &&
+    one.scriptEnd === scriptEnd &&
+    one.isCompared === isCompared;
+  const found = known.find(isKnown) ?? { trace, notes, language, scriptEnd, isCompared, ...told(state, trace) };
   known = usedLast(known, found);
   return found;
 }
@@ -56,7 +61,7 @@ function told(state: Told, trace: AnyTrace): PacedRun {
   const { language, entry } = state;
   // In the Workbench, the run ends with the last act. What happens to its messages decides how the stage shows them.
   const whole = state.isWorkbench ? foresee(trace, entry) : trace;
-  const notes = saidIn(language, notesOf(state));
+  const notes = saidIn(language, state.isCompared ? onPaper(notesOf(state)) : notesOf(state));
   const noted = withNotes(tell(whole, entry.story), isFull(trace) ? [...notes, lastNote(trace, language)] : notes);
   // The author of a scenario or a stop has made its choices, and not the user.
   const telling = withoutHandling(noted, sharedSteps(state));
