@@ -133,7 +133,8 @@ async function expectTrueNames(kind, { size, seed, commands = '' }, checksOutcom
     const where = `${point.id}, seed ${seed}`;
     const struck = finish(strike(start, point, point.varies ? seed % 3 : 0));
     expect(struck && isTrue(sceneOf(start, struck, size)), where).toBe(true);
-    expect(point.varies === true, where).toBe(outcome === varies);
+    // Without one of five servers, every quorum has the follower with the write.
+    expect(point.varies, where).toBe(outcome === varies && !commands.includes('crash'));
     if (checksOutcomes && outcome !== varies)
       expect(summaryOf(finish(outcomeOf(start, struck))), where).toBe(
         outcome.replace(/\bN(?:-(\d))?/, (_, less = 0) => size - less),

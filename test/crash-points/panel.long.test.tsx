@@ -61,7 +61,7 @@ describe('the panel of crash points', () => {
   it('says that 3PC commits if all have PreCommit, and blames the rule for the restart', async () => {
     const { points } = await contentOf(idleCluster('book'), true);
     const { summary, after } = points.find(({ id }) => id === 'precommit-to-all').outcome;
-    expect([summary.text, after.text]).toEqual(['committed', 'C aborts, by Ensemble’s rule']);
+    expect([summary.text, after.text]).toEqual(['committed', 'C aborts (our rule)']);
   });
 
   it.each([

@@ -53,7 +53,7 @@ const isReplaced: Truth = (past, { leader, old }) => {
 };
 
 /** Whether a running process is on a side with more than half of the servers. */
-function reachesMajority(past: AnyTrace, name: unknown): boolean {
+export function reachesMajority(past: AnyTrace, name: unknown): boolean {
   const { world } = past.head;
   const sides = sidesOf(world);
   const [i] = positionsOf(past, name);

@@ -13,6 +13,7 @@ import { describeStatus } from '../../../engine/story/describe-status';
 import type { Cut } from '../../../engine/story/telling';
 import { type Difference, isSameNetwork } from '../../../state/page/compare/differences';
 import { declineOffer, setMirrored, takeOffer } from '../../../state/page/compare/lock-step';
+import { shownRemark } from '../../../state/page/compare/other-role';
 import type { Offer, Pair } from '../../../state/page/compare/pair';
 import { endPair } from '../../../state/page/compare/pair';
 import { usePageStore } from '../../../state/page/use-page';
@@ -43,6 +44,7 @@ export function PairBar({ pair }: { readonly pair: Pair }): JSX.Element {
   // An act in only one run is a difference too, even if no process shows it yet.
   const isActed = now?.length === 0 && isSameNetwork(networks) && acts.some(({ length }) => length > 0);
   const text = now && (isOnlyFlights ? t('lock-step.messages') : differenceText(now, t, networks, !hasControls));
+  const remark = useRun(pair.runs[pair.remark?.side ?? 0], (state) => shownRemark(pair.remark, state));
   return (
     <footer className="pair-bar">
       {hasControls ? <PlayButtons /> : null}
@@ -53,6 +55,7 @@ export function PairBar({ pair }: { readonly pair: Pair }): JSX.Element {
         <VerdictText {...verdict} />
       ) : (
         <p data-testid="differences" data-count={now?.length}>
+          {remark && <strong role="status">{t(remark)} </strong>}
           {isActed ? null : text}{' '}
           {acts.map((own, side) =>
             own.length === 0 || !(hasControls || isActed) ? null : (

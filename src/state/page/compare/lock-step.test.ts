@@ -12,6 +12,7 @@ import type { PageStore } from '../contract';
 import { createPage } from '../create-page';
 import { currentState, followCurrentRun } from '../current-run';
 import { beginLockStep, declineOffer, momentsIn, setMirrored, takeOffer } from './lock-step';
+import { shownRemark } from './other-role';
 import { endPair, lookAt, type Pair, pairOf, turnToOther } from './pair';
 
 let page: PageStore;
@@ -248,8 +249,9 @@ describe('an act in one of two runs', () => {
     of(1).toEnd();
     setMirrored(page, true);
     of(0).command(command);
-    const { notice } = of(0);
-    expect(notice?.id === 'lock-step.otherRole' ? notice.values : undefined).toEqual(values);
+    expect(shownRemark(pair()?.remark, of(0))?.values).toEqual(values);
+    of(0).undo();
+    expect(shownRemark(pair()?.remark, of(0))).toBeNull();
   });
 
   it('is not asked for by a note, because a comparison has no buttons', () => {

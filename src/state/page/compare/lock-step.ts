@@ -14,7 +14,7 @@ import { toldRun } from '../../player/story/told-run';
 import type { PageStore } from '../contract';
 import { alignedStops, stopBeside, stopsOf } from './aligned-stops';
 import { jointReading } from './joint-reading';
-import { otherRoleNotice } from './other-role';
+import { otherRole } from './other-role';
 import { changePair, lookAt, type Offer, type Pair, pairOf } from './pair';
 import { startOfComparison, stopAfter, stopBefore } from './stops';
 
@@ -196,9 +196,9 @@ function repeat(page: PageStore, { runs }: Pair, offered: Offer): boolean {
   const { to, text } = offered;
   isRepeating = true;
   try {
-    const notice = otherRoleNotice(runs, offered);
+    const remark = otherRole(runs, offered);
     const isDone = runs[to].getState().command(text);
-    if (isDone && notice !== null) runs[otherSide(to)].getState().tell(notice);
+    changePair(page, { remark: isDone ? remark : null });
     // The page shows the problems of the current run.
     if (!isDone) lookAt(page, to);
     return isDone;

@@ -1,18 +1,20 @@
 import { worldAt } from '../../../engine/kernel/run';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import { last } from '../../../engine/kernel/vector';
 import { nameIn } from '../../../engine/kernel/world';
-import type { Notice } from '../../../engine/runs/notice';
 import { currentTrace, worldAtPlayhead } from '../../../engine/runs/selectors';
 import { otherSide } from '../../../engine/runs/two-runs';
-import type { Offer, Pair } from './pair';
+import type { PlayerState } from '../../player/contract';
+import type { Offer, Pair, Remark } from './pair';
 
 /** A repeated act hits the same name. This says so if that process leads in only one run. Call it before the act is repeated. */
-export function otherRoleNotice(runs: Pair['runs'], { to, text }: Offer): Notice | null {
+export function otherRole(runs: Pair['runs'], { to, text }: Offer): Remark | null {
+  const act = last(currentTrace(runs[otherSide(to)].getState()).interventions);
   const words = text.toLowerCase().split(/\s+/);
   const [hit, alsoHit] = [otherSide(to), to].flatMap((side) => {
     const state = runs[side].getState();
     const trace = currentTrace(state);
-    const done = side === to ? undefined : last(trace.interventions);
+    const done = side === to ? undefined : act;
     const world = done ? worldAt(trace, done.step - 1) : worldAtPlayhead(state);
     const { buttons } = state.entry.story;
     const leader = buttons?.leader(world) ?? null;
@@ -20,5 +22,12 @@ export function otherRoleNotice(runs: Pair['runs'], { to, text }: Offer): Notice
     const name = nameIn(world, leader);
     return words.includes(name.toLowerCase()) ? { name, role: buttons.role(world), number: side + 1 } : [];
   });
-  return hit !== undefined && alsoHit === undefined ? { kind: 'info', id: 'lock-step.otherRole', values: hit } : null;
+  if (hit === undefined || alsoHit !== undefined || act === undefined) return null;
+  return { side: otherSide(to), act, says: { id: 'lock-step.otherRole', values: hit } };
 }
+
+/** A remark shows from its act on, as long as that is the last one of its run. */
+export const shownRemark = (remark: Remark | null | undefined, state: PlayerState): Sentence | null =>
+  remark && last(currentTrace(state).interventions) === remark.act && state.step >= remark.act.step
+    ? remark.says
+    : null;

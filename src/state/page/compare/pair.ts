@@ -1,4 +1,5 @@
-import type { Instant } from '../../../engine/kernel/ids';
+import type { Instant, StepIndex } from '../../../engine/kernel/ids';
+import type { Sentence } from '../../../engine/kernel/sentence';
 import { otherSide, type PairCrux, type Side } from '../../../engine/runs/two-runs';
 import type { PlayerStore } from '../../player/contract';
 import type { PageStore } from '../contract';
@@ -13,12 +14,20 @@ export interface Offer {
   readonly after: Instant;
 }
 
+/** What the user should know about an act in one run that was repeated in the other. */
+export interface Remark {
+  readonly side: Side;
+  readonly act: { readonly step: StepIndex };
+  readonly says: Sentence;
+}
+
 /** Two runs next to each other. They play together, at the same instant. */
 export interface Pair {
   readonly runs: readonly [PlayerStore, PlayerStore];
   /** The current run. The inspector, the lists and the keys use it. */
   readonly side: Side;
   readonly offer: Offer | null;
+  readonly remark?: Remark | null;
   /** Whether every act also happens in the other run. */
   readonly isMirrored: boolean;
   readonly crux?: PairCrux | undefined;
@@ -34,7 +43,7 @@ export const pairOf = (page: PageStore): Pair | null => page.getState().where.pa
 
 export function changePair(
   page: PageStore,
-  changes: Partial<Pick<Pair, 'side' | 'offer' | 'isMirrored' | 'crux'>>,
+  changes: Partial<Pick<Pair, 'side' | 'offer' | 'remark' | 'isMirrored' | 'crux'>>,
 ): void {
   const pair = pairOf(page);
   if (pair !== null) page.getState().go({ pair: { ...pair, ...changes } });

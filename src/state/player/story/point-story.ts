@@ -54,7 +54,11 @@ function withAnnouncement(keys: readonly KeyScene[], played: PlayedPoint): reado
   const key = keys[position];
   if (isChosen || key === undefined) return keys;
   const values = { name: nameIn(world, victim), request: start.table.request };
-  const says = { id: start.isReplay ? 'story.point.goesBack' : 'story.point.beginsFirst', values };
+  const says = {
+    id: start.isReplay ? 'story.point.goesBack' : 'story.point.beginsFirst',
+    values,
+    isGeneral: true,
+  } as const;
   return keys.with(position, { ...key, claim: { ...key.claim, says, because: key.claim.says } });
 }
 
