@@ -85,6 +85,11 @@ describe('the story of a fault', () => {
     expect(headline(played(setup, commands))).toMatch(expected);
   });
 
+  it('keeps the cause of a timeout, although a write is open', () => {
+    const state = played(raft, 'S1 set x 1; run 4ms; latency S2 S3 400ms; crash S1');
+    expect(headline(state)).toMatch(/^So far, the cluster has no lasting leader\. \| The votes take/);
+  });
+
   it('has the fate as its headline after a point from When, but not after Kill', async () => {
     const [chosen, killed] = [clusterOf('protocol: paxos').getState, clusterOf('protocol: paxos').getState];
     pressButton(killed(), 'kill');

@@ -34,6 +34,8 @@ export function lastClaim(end: StoryEnd, words: Words): Claim {
   const { past, entry, told, chosen } = end;
   if (told.tone === 'broken') return told;
   const receipts = byImportance(interruptedRequests(past, entry));
+  // The cause of a timeout needs both lines.
+  if (told.namesCause && !receipts.some(isAlarm)) return told;
   const news = receipts.filter(isNews);
   const wait = entry.story.waiting?.(past) ?? null;
   const first = receipts.find(isAlarm) ?? receipts.find(({ id }) => id === chosen);
@@ -66,12 +68,9 @@ const reworded = (claim: Claim, kind: string, says: Sentence, because: Sentence 
   cause: undefined,
 });
 
-/**
- * Moves a detail from the headline to the line below. The answer to a request that met no fault stays.
- * So does a surprise in a run that does not come to rest, because it can say why.
- */
+/** Moves a detail from the headline to the line below. The answer to a request that met no fault stays. */
 function standingClaim(
-  { past, entry: { story, dialect }, told }: StoryEnd,
+  { past, entry: { story }, told }: StoryEnd,
   wait: Waiting | null,
   interrupted: readonly Receipt[],
   words: Words,
@@ -80,12 +79,11 @@ function standingClaim(
   const act = last(past.interventions)?.act;
   const hasWaitBelow = wait !== null && because?.id === wait.reason.id;
   const isDetail = kind.startsWith('act.') || kind === 'restored' || story.asides?.includes(kind) === true;
-  const isSurprise = says.isUnusual || (because?.isUnusual && !hasWaitBelow);
   const hasMetFault = wait !== null || interrupted.length > 0 || (act !== undefined && isFaultOrRepair(act));
   // News takes the line below, so a wait that is told only there must move up.
   const isMoved = interrupted.some(isNews)
     ? isDetail || (hasWaitBelow && !wait.explains.includes(kind))
-    : isDetail && hasMetFault && (!isSurprise || dialect.isSettled(past));
+    : isDetail && hasMetFault;
   const standing = isMoved ? standingOf(past, story) : null;
   if (standing === null) return told;
   const reason = wait ? wait.claim.because : because;
