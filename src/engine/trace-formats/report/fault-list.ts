@@ -31,9 +31,9 @@ function mainMembers({ trace, entry, words }: ReportedRun): string {
 }
 
 function phraseOf({ trace, entry: { story }, words }: ReportedRun, { done, step }: ActLine): string {
-  const say = (who = ''): string => words('export.report.title.fault', { type: done.type, who });
-  if (!('process' in done)) return say();
+  const say = (role: string, name = ''): string => words('export.report.title.fault', { type: done.type, role, name });
+  if (!('process' in done)) return say('network');
   const world = worldAt(trace, step - 1);
   const role = story.buttons?.leader(world) === done.process ? story.buttons.role(world) : 'none';
-  return say(words('export.report.title.who', { role, name: nameIn(world, done.process) }));
+  return say(role, nameIn(world, done.process));
 }
