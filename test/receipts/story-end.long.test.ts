@@ -65,6 +65,8 @@ describe('the story of a fault', () => {
       'S1 propose a; run 7ms; isolate S1; run 1s',
       /^S. leads.* \| “propose a” still waits, but it took effect\.$/,
     ],
+    ['protocol: outbox', 'pause O; end; O order 1', /^A client orders .* still waits/],
+    ['servers: 3; clients: 1', 'crash S2 S3; end; C1 create /a x', /^S1 waits for .* \| “create \/a” got no answer/],
     ['protocol: paxos', 'P1 propose x; end; crash A2', /^x is chosen\. \| A2 dies\./],
     [
       'protocol: two-phase-commit',

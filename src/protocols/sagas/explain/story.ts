@@ -40,7 +40,13 @@ export const story: Story<Shop> = {
     const isAsked = order !== undefined && last(world.requests)?.request.type === 'order';
     return isAsked ? say('story.outcome', { order: order.id, status: order.status }) : null;
   },
-  standing: ({ head }) => (diskOf(head.world, orderService).calls.length > 0 ? null : say('story.noneOpen')),
+  standing({ head: { world } }) {
+    // A frozen service has not saved the orders that wait for it.
+    const isAsked = toArray(world.requests).some(
+      ({ request, outcome }) => request.type === 'order' && outcome === null,
+    );
+    return isAsked || diskOf(world, orderService).calls.length > 0 ? null : say('story.noneOpen');
+  },
   asides: ['rejected', 'retried'],
   write: () => 'O order 1',
   verb: (process, world) => (process.kind === 'order' ? null : verbOf('read', process, world)),

@@ -48,6 +48,7 @@ export const story: Story<Service> = {
     'direct',
     'created',
     'done',
+    'unknown',
   ],
   fields,
   tallies: (world) => (hasOnlyLateClients(world) ? ensemble.tallies(ensembleWorld(world)) : []),
