@@ -13,7 +13,10 @@ export interface Buttons<P extends ProtocolTypes> {
   minority(world: World<P>, leader: ProcessId | null): readonly ProcessId[];
   /** The name of the usual request, such as "Propose". */
   readonly requestName: Sentence;
-  request(world: World<P>): UsualRequest;
+  /** Only a protocol that has `read` lets the user choose a `server`, which is up. */
+  request(world: World<P>, server?: ProcessId | null): UsualRequest;
+  /** Reads what was written last, by default from the server that `request` goes to. */
+  read?(world: World<P>, server?: ProcessId | null): UsualRequest;
   /** What a card asks for before it sends the command of `Story.write`. `word` counts from 0, which is the process. */
   readonly requestFields: readonly { readonly label: Sentence; readonly word: number }[];
   /** Whether a new leader has not got a write yet. Only that shows that the cluster works again. */
@@ -23,7 +26,8 @@ export interface Buttons<P extends ProtocolTypes> {
 }
 
 export type UsualRequest =
-  | { readonly type: 'possible'; readonly command: string }
-  | { readonly type: 'impossible'; readonly reason: Sentence }
+  | { readonly type: 'possible'; readonly command: string; readonly target: ProcessId }
+  /** `target` would take it, if it were running. */
+  | { readonly type: 'impossible'; readonly reason: Sentence; readonly target?: ProcessId }
   /** The protocol decides only once, and has done so. */
   | { readonly type: 'decided' };

@@ -9,11 +9,12 @@ export type Heard = 'waiting' | 'ok' | 'refused' | 'noAnswer';
 
 /**
  * What is true of a request at one step. It never predicts. `lost` means that it was confirmed, and is gone.
+ * A read is `stale` if it has missed a write that was confirmed before it began.
  * `how` picks the protocol's word for `dropped`. `stillInLog`: it can no longer commit, but a running server has not removed it yet.
  */
 export type Fate =
   | { readonly type: 'dropped'; readonly how?: 'aborted' | 'compensated' | 'cancelled' | 'stillInLog' }
-  | { readonly type: 'tookEffect' | 'halfDone' | 'inconsistent' | 'otherValue' | 'lost' }
+  | { readonly type: 'tookEffect' | 'halfDone' | 'inconsistent' | 'otherValue' | 'lost' | 'stale' }
   | { readonly type: 'blocked'; readonly count: number };
 
 /** One request as its client knows it, and as it really is. */
@@ -30,7 +31,7 @@ export interface Receipt {
   readonly heardAt: StepIndex | null;
   /** The value that was read or chosen instead, or the error of a refusal. */
   readonly answer: string | null;
-  /** Null if the request is undecided, if it changes nothing, or if the truth is not known. */
+  /** Null if the request is undecided, if it is a read that is not stale, or if the truth is not known. */
   readonly fate: Fate | null;
   /** Its entry in the logs, as the cards label it. */
   readonly entry: { readonly label: string; readonly era: number; readonly colour?: number } | null;

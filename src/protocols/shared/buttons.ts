@@ -14,8 +14,8 @@ export const impossible = (reason: Sentence): UsualRequest => ({ type: 'impossib
 export function requestTo<P extends ProtocolTypes>(world: World<P>, id: ProcessId, request: string): UsualRequest {
   const name = nameIn(world, id);
   return processOf(world, id)?.status === 'up'
-    ? { type: 'possible', command: `${name} ${request}` }
-    : impossible(buttonText('notRunning', { name }));
+    ? { type: 'possible', command: `${name} ${request}`, target: id }
+    : { type: 'impossible', reason: buttonText('notRunning', { name }), target: id };
 }
 
 /**

@@ -34,6 +34,8 @@ export interface PlayerState extends MadeRun, View, Manner {
   readonly furthest: Readonly<Record<number, StepIndex>>;
   /** The selection whose verbs have made room for an offer to undo. Another click brings them back. */
   readonly actedOn: Selection | null;
+  /** The server that the user has chosen for Write and Read. With null, the protocol chooses. */
+  readonly clientServer: ProcessId | null;
   readonly isPlaying: boolean;
   /** How often the playhead was put somewhere, also by a step back. When this changes, the stage skips its animations. */
   readonly seeks: number;
@@ -203,6 +205,7 @@ export interface PlayerActions {
   setExplaining(isOn: boolean): void;
   select(selection: Selection | null): void;
   setActedOn(selection: Selection | null): void;
+  chooseServer(server: ProcessId | null): void;
   chooseBranch(id: number): void;
   /** The next or previous branch in the tree, at the same instant. */
   nextBranch(): void;

@@ -88,6 +88,7 @@ export const newRun = (
 /** The default view of a run. */
 export const fresh = {
   selection: null,
+  clientServer: null,
   notice: null,
   problem: null,
   isAtSentence: false,

@@ -61,7 +61,8 @@ export function usePlayParts(page: PageMeasures): Parts {
   // Only a laptop has room for both an answer and the client.
   const client = usePlayer(({ entry, isWorkbench }) => offersClient(entry) && !isWorkbench) && (isLaptop || !isAsked);
   const hasLargeTally = usePlayer((state) => isLaptop && isTallyLarge(state.entry.story)(worldAtPlayhead(state)));
-  const ofPlay: Parts = { shortcuts: true, controls: 'buttons', isAsked, isByHand, hasLargeTally };
+  const hasRead = usePlayer(({ entry }) => entry.story.buttons?.read !== undefined);
+  const ofPlay: Parts = { shortcuts: true, controls: 'buttons', isAsked, isByHand, hasLargeTally, hasRead };
   // An answer needs the room of the texts, and points at the stage.
   if (crashPoints !== undefined && !isFull && !(isSheet && isAsked))
     return { ...stageParts, ...ofPlay, summary: ofRun.summary, client, crashPoints, view: null };

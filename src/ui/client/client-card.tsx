@@ -16,6 +16,7 @@ interface ClientCardProps {
   /** That of its box. */
   readonly width: number;
   readonly now: Instant;
+  readonly hasName: boolean;
 }
 
 /** Between the card and what stands beside it. */
@@ -24,7 +25,7 @@ const gap = 8;
 const [noteInset, noteWidth] = [11, 168];
 
 /** The card has what the client knows. What is true stands outside it. */
-export function ClientCard({ facts, design, width, now }: ClientCardProps): JSX.Element {
+export function ClientCard({ facts, design, width, now, hasName }: ClientCardProps): JSX.Element {
   const t = useWords();
   const { card, font, beside, name } = design;
   const { receipts, isInRow } = facts;
@@ -49,7 +50,7 @@ export function ClientCard({ facts, design, width, now }: ClientCardProps): JSX.
   return (
     <>
       {!isInRow && <rect y={card.top} width={end} height={card.height} rx={card.padding + 7} fill="var(--hair)" />}
-      {!isInRow && name > 0 && (
+      {!isInRow && hasName && name > 0 && (
         <Label
           text={t('story.client')}
           x={(card.padding + name) / 2}
@@ -102,7 +103,9 @@ function ReceiptSlot({ slot, design }: { readonly slot: Slot; readonly design: C
 function fittingAnswer(receipt: Receipt, { room, font }: Record<'room' | 'font', number>, t: Translate): string {
   const whole = answerText(receipt, t);
   const fits = textWidth(whole, font, true) + signWidth * font <= room;
-  return fits || receipt.heard !== 'refused' ? whole : t(heardText(receipt.heard));
+  if (fits || receipt.heard !== 'refused') return whole;
+  // The error of a stale read is the old data.
+  return receipt.fate?.type === 'stale' ? (receipt.answer ?? '') : t(heardText(receipt.heard));
 }
 
 interface NoteLinesProps extends Readonly<Record<'x' | 'y' | 'room' | 'font', number>> {

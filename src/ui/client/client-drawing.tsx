@@ -5,7 +5,7 @@ import type { ClientDesign } from '../layout/client-designs';
 import { middleOf, type Row } from '../stage/row';
 import type { Point } from '../stage/ways';
 import { ClientCard } from './client-card';
-import type { ClientFacts } from './client-facts';
+import type { ClientFacts, WireEnd } from './client-facts';
 import { LastCalls } from './last-calls';
 
 interface ClientDrawingProps {
@@ -16,33 +16,53 @@ interface ClientDrawingProps {
   /** How much larger the units of the row are than those of the box. */
   readonly rowZoom?: number;
   readonly now: Instant;
+  /** A button takes the place of the name. */
+  readonly hasChooser?: boolean;
 }
 
 /** The client and its wire at one instant, without anything to click. */
-export function ClientDrawing({ facts, design, box, row, rowZoom = 1, now }: ClientDrawingProps): JSX.Element {
-  const { receipts, server, isInRow } = facts;
+export function ClientDrawing({
+  facts,
+  design,
+  box,
+  row,
+  rowZoom = 1,
+  now,
+  hasChooser = false,
+}: ClientDrawingProps): JSX.Element {
+  const { receipts, server, lastServer, isInRow } = facts;
   const cards = row.boxes.map((card) => ({ ...card, x: card.x * rowZoom, width: card.width * rowZoom }));
-  const target = cards.find(({ id }) => id === server?.id);
   const foot = row.bottom * rowZoom;
   const plug = box.left + 2.2 * design.font;
   // On a projector, the last calls are higher than the room for a wire.
   const drop = isInRow ? Math.max(0, design.font - design.card.top) : 0;
+  const heard = receipts.at(-1)?.heard;
+  const isOpen = heard === 'waiting' || (heard === 'noAnswer' && lastServer?.isDown === true);
+  const wireTo = ({ id, isDown }: WireEnd, hasNewest: boolean): JSX.Element | null => {
+    const card = cards.find((each) => each.id === id);
+    if (card === undefined) return null;
+    const x = middleOf(card);
+    return (
+      <ClientWire
+        from={{ x: Math.abs(x - plug) < 2 * design.font ? x : plug, y: box.top + design.card.top }}
+        to={{ x, y: foot }}
+        level={box.top + design.wire}
+        isDown={isDown}
+        hasNewest={hasNewest}
+        isTorn={design.beside === 0 && hasNewest && isDown && heard === 'noAnswer'}
+      />
+    );
+  };
   return (
     <g fill="var(--ink)">
-      {server && target && (
-        <ClientWire
-          from={{
-            x: Math.abs(middleOf(target) - plug) < 2 * design.font ? middleOf(target) : plug,
-            y: box.top + design.card.top,
-          }}
-          to={{ x: middleOf(target), y: foot }}
-          level={box.top + design.wire}
-          isDown={server.isDown}
-          isTorn={design.beside === 0 && server.isDown && receipts.at(-1)?.heard === 'noAnswer'}
-        />
+      {lastServer && (
+        <g className={isOpen ? undefined : 'client-wire-past'} opacity="0.55">
+          {wireTo(lastServer, true)}
+        </g>
       )}
+      {server && wireTo(server, lastServer === null)}
       <g transform={`translate(${box.left} ${box.top + drop})`}>
-        <ClientCard facts={facts} design={design} width={box.width} now={now} />
+        <ClientCard facts={facts} design={design} width={box.width} now={now} hasName={!hasChooser} />
       </g>
       {isInRow && <LastCalls receipts={receipts} cards={cards} top={foot} design={design} />}
     </g>
@@ -55,19 +75,21 @@ interface ClientWireProps {
   /** The height at which it runs across. */
   readonly level: number;
   readonly isDown: boolean;
+  /** The newest request and its answer travel along it. */
+  readonly hasNewest: boolean;
   /** The server has died before it could answer. Only a high line has room for that sign. */
   readonly isTorn: boolean;
 }
 
 /** No partition cuts it. */
-function ClientWire({ from, to, level, isDown, isTorn }: ClientWireProps): JSX.Element {
+function ClientWire({ from, to, level, isDown, hasNewest, isTorn }: ClientWireProps): JSX.Element {
   const [distance, side] = [Math.abs(to.x - from.x), Math.sign(to.x - from.x)];
   const r = Math.min(14, distance / 2, from.y - level, level - to.y);
   const tear = to.x - side * Math.min(64, distance / 2);
   return (
     <>
       <path
-        className="client-wire"
+        className={hasNewest ? 'client-wire' : undefined}
         d={`M${from.x} ${from.y}V${level + r}q0 ${-r} ${side * r} ${-r}H${to.x - side * r}q${side * r} 0 ${side * r} ${-r}V${to.y}`}
         fill="none"
         stroke={isDown ? 'var(--ink-3)' : 'var(--ink)'}

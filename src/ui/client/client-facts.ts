@@ -9,6 +9,11 @@ import { type Outage, outageOf, outageText } from '../../engine/story/outage';
 import { answerDetail, heardText, lastCallOf, lastReceipts, tagOf } from '../../engine/story/receipts';
 import type { Telling } from '../../engine/story/telling';
 
+export interface WireEnd {
+  readonly id: ProcessId;
+  readonly isDown: boolean;
+}
+
 /** All that the client shows at one step. */
 export interface ClientFacts {
   /** The oldest first. */
@@ -16,7 +21,9 @@ export interface ClientFacts {
   /** The clients are cards of the row, and each has only the receipt of its last call. */
   readonly isInRow: boolean;
   /** Where the wire leads. */
-  readonly server: { readonly id: ProcessId; readonly isDown: boolean } | null;
+  readonly server: WireEnd | null;
+  /** Where the newest request has gone, if the wire leads elsewhere. */
+  readonly lastServer: WireEnd | null;
   readonly outage: Outage | null;
 }
 
@@ -28,24 +35,31 @@ interface Surroundings {
   readonly isAsking: boolean;
   /** Without cards there is no wire, and one client has the requests of all. */
   readonly hasCards: boolean;
+  /** Where the next request will go. Without it, the user can send none, and the wire follows the newest one. */
+  readonly next?: ProcessId | null | undefined;
 }
 
 export function clientFacts(
   past: AnyTrace,
   entry: ProtocolEntry,
   telling: Telling,
-  { isAsking, hasCards }: Surroundings,
+  { isAsking, hasCards, next }: Surroundings,
 ): ClientFacts {
   const { world } = past.head;
   const clients = world.processes.filter(({ kind }) => kind === 'client').map(({ id }) => id);
   const isInRow = hasCards && clients.length > 0;
   const receipts = isInRow ? lastCalls(past, entry, clients) : lastReceipts(past, entry, keptReceipts);
-  const id = isInRow || !hasCards ? null : (receipts.at(-1)?.target ?? entry.story.buttons?.leader(world) ?? null);
-  const server = id === null ? undefined : processOf(world, id);
+  const last = receipts.at(-1)?.target ?? null;
+  const wired = next === undefined ? (last ?? entry.story.buttons?.leader(world) ?? null) : next;
+  const endAt = (id: ProcessId | null): WireEnd | null => {
+    const server = id === null || isInRow || !hasCards ? undefined : processOf(world, id);
+    return server === undefined ? null : { id: server.id, isDown: ['down', 'off'].includes(lifeOf(server)) };
+  };
   return {
     receipts: isAsking ? receipts.map((receipt) => ({ ...receipt, fate: null })) : receipts,
     isInRow,
-    server: server === undefined ? null : { id: server.id, isDown: ['down', 'off'].includes(lifeOf(server)) },
+    server: endAt(wired),
+    lastServer: last === wired ? null : endAt(last),
     outage: isAsking ? null : outageOf(past, entry, telling),
   };
 }

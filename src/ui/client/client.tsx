@@ -4,6 +4,7 @@ import { instant } from '../../engine/kernel/ids';
 import { nameIn } from '../../engine/kernel/world';
 import { currentTrace, runUpTo } from '../../engine/runs/selectors';
 import { mainButton } from '../../state/page/suggestion';
+import { nextServer } from '../../state/player/acts/buttons';
 import { usePlayer, useThrottledPlayer } from '../../state/player/use-player';
 import { ActButton } from '../actions/buttons/act-button';
 import { LiveText } from '../controls/live-text';
@@ -18,6 +19,7 @@ import { IsAsking } from '../stage/ring';
 import { useRow } from '../stage/use-row';
 import { ClientDrawing } from './client-drawing';
 import { type ClientFacts, clientFacts, describeReceipt, noteOf } from './client-facts';
+import { ServerChooser } from './server-chooser';
 import { WireTraffic } from './wire-traffic';
 import './client.css';
 
@@ -35,10 +37,12 @@ export function Client({ design }: { readonly design: ClientDesign }): JSX.Eleme
   const step = usePlayer((state) => state.step);
   const isAsking = use(IsAsking);
   const hasCards = parts.cards !== undefined;
+  const next = usePlayer((state) => (parts.shortcuts ? nextServer(state) : undefined));
+  const hasChooser = parts.hasRead === true && design.write > 0;
   const past = useMemo(() => runUpTo(trace, step), [trace, step]);
   const key = useMemo(
-    () => JSON.stringify(clientFacts(past, entry, telling, { isAsking, hasCards })),
-    [past, entry, telling, isAsking, hasCards],
+    () => JSON.stringify(clientFacts(past, entry, telling, { isAsking, hasCards, next })),
+    [past, entry, telling, isAsking, hasCards, next],
   );
   const facts = useMemo((): ClientFacts => JSON.parse(key), [key]);
   const { receipts, isInRow, outage } = facts;
@@ -58,20 +62,31 @@ export function Client({ design }: { readonly design: ClientDesign }): JSX.Eleme
         role="img"
         aria-label={[...told, ...(note ? [`${note.label} ${note.value}`] : [])].join('. ')}
       >
-        <Drawing facts={facts} design={design} box={boxes.client} row={row} rowZoom={stageZoom} now={now} />
-        {!isCalm && facts.server && <WireTraffic receipts={receipts} font={design.font} />}
+        <Drawing
+          facts={facts}
+          design={design}
+          box={boxes.client}
+          row={row}
+          rowZoom={stageZoom}
+          now={now}
+          hasChooser={hasChooser}
+        />
+        {!isCalm && (facts.server ?? facts.lastServer) && <WireTraffic receipts={receipts} font={design.font} />}
       </svg>
-      {design.write > 0 && <Write />}
+      {hasChooser && <ServerChooser />}
+      {design.write > 0 && <Requests />}
       {!isInRow && lines.length > 0 && <ReceiptsButton lines={lines} />}
       <LiveText text={isNews ? (lines.at(-1) ?? '') : ''} />
     </div>
   );
 }
 
-const Write = memo(function Write(): JSX.Element {
+const Requests = memo(function Requests(): JSX.Element {
+  const main = usePlayer(mainButton);
   return (
     <div className="client-write">
-      <ActButton id="write" isMain={usePlayer(mainButton) === 'write'} />
+      <ActButton id="write" isMain={main === 'write'} />
+      <ActButton id="read" isMain={main === 'read'} />
     </div>
   );
 });

@@ -8,7 +8,7 @@ export interface Trip {
   readonly isAnswer: boolean;
 }
 
-/** What has passed the wire after a step. The wire leads to the server of the newest request. */
+/** What has passed between the client and the server of its newest request after a step. */
 export function tripsSince(step: number, receipts: readonly Receipt[]): readonly Trip[] {
   const newest = receipts.at(-1);
   if (newest === undefined) return [];

@@ -50,7 +50,7 @@ export function WireTraffic({ receipts, font }: WireTrafficProps): JSX.Element |
   const text = cutTo(t(trip.label), 9 * font, font, true);
   const [width, height] = [textWidth(text, font, true) + 1.4 * font, 1.4 * font];
   return (
-    <g ref={pill} data-testid="trip">
+    <g ref={pill} className="client-trip" data-testid="trip">
       <rect x={-width / 2} y={-height / 2} width={width} height={height} rx={height / 2} fill="var(--ink)" />
       <Label text={text} y={0} font={font} fill="var(--paper)" textAnchor="middle" isBold />
     </g>

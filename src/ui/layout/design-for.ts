@@ -1,4 +1,4 @@
-import { clientDesigns } from './client-designs';
+import { clientDesigns, withRead } from './client-designs';
 import { type Design, designs, type LayoutKind, pageSizes } from './designs';
 import { heightsOf, totalOf } from './heights-of';
 import type { Parts, RunBox } from './parts';
@@ -10,6 +10,11 @@ const largestZoom = 1.35;
 
 /** The design of a kind, adapted to the box and to what it must show. */
 export function designFor(kind: LayoutKind, box: RunBox, parts: Parts): Design {
+  const design = fittedDesign(kind, box, parts);
+  return parts.hasRead ? { ...design, client: withRead(design.client) } : design;
+}
+
+function fittedDesign(kind: LayoutKind, box: RunBox, parts: Parts): Design {
   const design = designs[kind];
   const { messages } = design;
   // In a frame or a wide window, a higher sky would push the claim out of sight.

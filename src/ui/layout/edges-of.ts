@@ -36,6 +36,7 @@ function clientEdges({ client, boxes }: Layout): Readonly<Record<string, number>
   const write = Object.entries(writeBox(client, boxes.client)).map(([side, units]) => [`--write-${side}`, units]);
   return {
     '--client-wire': client.wire,
+    '--client-name': client.name,
     '--receipts-width': client.mostReceipts * client.receipt,
     '--client-width': boxes.client.top === boxes.quorum.top ? boxes.client.width : 0,
     ...Object.fromEntries(write),

@@ -96,8 +96,8 @@ export const playKind = ({ kind, isSideways }: PageMeasures): LayoutKind =>
   kind !== 'phone' ? kind : isSideways ? 'sideways' : 'upright';
 
 /** Only Play has Write. */
-const clientIn = ({ width, height }: Box, { client }: Design, { shortcuts }: Parts): ClientDesign | null =>
-  height === 0 ? null : fittedClient(shortcuts ? client : { ...client, write: 0 }, Math.round(width));
+const clientIn = ({ width, height }: Box, { client }: Design, { shortcuts, hasRead }: Parts): ClientDesign | null =>
+  height === 0 ? null : fittedClient(shortcuts ? client : { ...client, write: 0 }, Math.round(width), hasRead);
 
 export const bottomOf = ({ top, height }: Box): number => top + height;
 

@@ -21,6 +21,8 @@ export interface Parts {
   readonly cardCount?: number | undefined;
   /** The client with its receipts. It shares the quorum's line if that is wide enough. */
   readonly client?: boolean | undefined;
+  /** Whether the client has Read beside Write. */
+  readonly hasRead?: boolean;
   /** Whether the tally takes the room of the client's older receipts. */
   readonly hasLargeTally?: boolean;
   /** The view that belongs to the protocol's cards, on a screen whose band shows something else. */

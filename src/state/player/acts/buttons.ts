@@ -1,4 +1,4 @@
-import type { Buttons } from '../../../engine/contract/buttons';
+import type { Buttons, UsualRequest } from '../../../engine/contract/buttons';
 import type { Act } from '../../../engine/kernel/act';
 import type { ProcessId } from '../../../engine/kernel/ids';
 import { oncePer } from '../../../engine/kernel/once-per';
@@ -10,14 +10,17 @@ import { repairs } from '../../../engine/runs/repairs';
 import { worldAtPlayhead } from '../../../engine/runs/selectors';
 import type { Player, PlayerState, ReachedPoint } from '../contract';
 import { starPoint } from '../story/star-point';
+import { chosenServer } from './targets';
 
-export type ButtonId = 'kill' | 'write' | 'split' | 'restore';
+export type ButtonId = 'kill' | 'write' | 'split' | 'restore' | 'read';
 type AnyAct = Act<ProtocolTypes>;
 
 /** One of the buttons below the cards. */
 export interface ActButton {
   readonly id: ButtonId;
   readonly name: Sentence;
+  /** The process that its request goes to, even if that does not run. */
+  readonly target?: ProcessId | undefined;
   readonly effect:
     | { readonly type: 'acts'; readonly acts: readonly AnyAct[] }
     | { readonly type: 'command'; readonly command: string }
@@ -32,7 +35,8 @@ const none: readonly ActButton[] = [];
 export const buttonsOf = oncePer((state: PlayerState): readonly ActButton[] => {
   const { buttons } = state.entry.story;
   if (buttons === undefined) return none;
-  const plain = buttonsIn(buttons)(worldAtPlayhead(state.life ?? state));
+  const world = worldAtPlayhead(state.life ?? state);
+  const plain = buttonsIn(buttons)(world)(chosenServer(state, world));
   const star = starPoint(state);
   return star === null ? plain : withStar(star)(plain);
 });
@@ -48,19 +52,33 @@ export function pressButton(state: Player, id: ButtonId): boolean {
 }
 
 const buttonsIn = oncePer((buttons: Buttons<ProtocolTypes>) =>
-  oncePer((world: AnyWorld): readonly ActButton[] => {
-    const named = buttons.leader(world);
-    const leader = named !== null && isRunning(processOf(world, named)) ? named : null;
-    const role = buttons.role(world);
-    const kill = leader === null ? disabled('noLeader', { role }) : acting([{ type: 'crash', process: leader }]);
-    return [
-      { id: 'kill', name: say('kill', { role }), effect: kill },
-      writeButton(buttons, world),
-      { id: 'split', name: say('split'), effect: split(world, buttons.minority(world, leader)) },
-      { id: 'restore', name: say('restore'), effect: restore(world) },
-    ];
+  oncePer((world: AnyWorld) => {
+    const lists = new Map<ProcessId | null, readonly ActButton[]>();
+    return (server: ProcessId | null): readonly ActButton[] => {
+      const list = lists.get(server) ?? listButtons(buttons, world, server);
+      lists.set(server, list);
+      return list;
+    };
   }),
 );
+
+function listButtons(buttons: Buttons<ProtocolTypes>, world: AnyWorld, server: ProcessId | null): readonly ActButton[] {
+  const named = buttons.leader(world);
+  const leader = named !== null && isRunning(processOf(world, named)) ? named : null;
+  const role = buttons.role(world);
+  const kill = leader === null ? disabled('noLeader', { role }) : acting([{ type: 'crash', process: leader }]);
+  const stopped: UsualRequest | null =
+    server === null || processOf(world, server)?.status === 'up'
+      ? null
+      : { type: 'impossible', reason: say('serverStopped', { name: nameIn(world, server) }), target: server };
+  return [
+    { id: 'kill', name: say('kill', { role }), effect: kill },
+    requestButton('write', buttons.requestName, stopped ?? buttons.request(world, server)),
+    { id: 'split', name: say('split'), effect: split(world, buttons.minority(world, leader)) },
+    { id: 'restore', name: say('restore'), effect: restore(world) },
+    ...(buttons.read ? [requestButton('read', say('read'), stopped ?? buttons.read(world, server))] : []),
+  ];
+}
 
 const withStar = oncePer((reached: ReachedPoint) => {
   const { trace, table } = reached.start;
@@ -69,14 +87,18 @@ const withStar = oncePer((reached: ReachedPoint) => {
   return oncePer((plain: readonly ActButton[]) => plain.map((button) => (button.id === 'kill' ? kill : button)));
 });
 
-function writeButton({ request, requestName: name }: Buttons<ProtocolTypes>, world: AnyWorld): ActButton {
-  const usual = request(world);
+function requestButton(id: ButtonId, name: Sentence, usual: UsualRequest): ActButton {
   if (usual.type === 'decided')
-    return { id: 'write', name: { id: 'story.startOver', values: {} }, effect: { type: 'startOver' } };
+    return { id, name: { id: 'story.startOver', values: {} }, effect: { type: 'startOver' } };
+  const { target } = usual;
   return usual.type === 'possible'
-    ? { id: 'write', name, effect: { type: 'command', command: usual.command } }
-    : { id: 'write', name, effect: { type: 'disabled', reason: usual.reason } };
+    ? { id, name, target, effect: { type: 'command', command: usual.command } }
+    : { id, name, target, effect: { type: 'disabled', reason: usual.reason } };
 }
+
+/** Where Write and Read would send the next request. */
+export const nextServer = (state: PlayerState): ProcessId | null =>
+  buttonsOf(state).find(({ id }) => id === 'write')?.target ?? null;
 
 function split(world: AnyWorld, minority: readonly ProcessId[]): ActButton['effect'] {
   if (new Set(sidesOf(world)).size > 1) return disabled('isSplit');

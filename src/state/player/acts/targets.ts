@@ -5,7 +5,7 @@ import type { AnyWorld } from '../../../engine/runs/any-trace';
 import { worldAtPlayhead } from '../../../engine/runs/selectors';
 import type { PlayerState } from '../contract';
 
-type Looked = Pick<PlayerState, 'branches' | 'branch' | 'step' | 'entry' | 'selection'>;
+type Looked = Pick<PlayerState, 'branches' | 'branch' | 'step' | 'entry' | 'selection' | 'clientServer'>;
 
 /** The process that the crash key kills: the selected one, or else the leader. */
 export function processToCrash(state: Looked): ProcessId | null {
@@ -33,12 +33,17 @@ export function isCutOff(world: AnyWorld, process: ProcessId): boolean {
   return unreachable > others / 2;
 }
 
-/** The command behind "Write": a request to the selected process, or to any that the protocol prefers. */
+/** The command behind "Write": a request to the selected process, or else to the client's server. */
 export function writeCommand(state: Looked): string | null {
   const [{ story }, world, selected] = [state.entry, worldAtPlayhead(state), selectedProcess(state)];
-  const usual = selected === null ? story.buttons?.request(world) : null;
-  return usual?.type === 'possible' ? usual.command : story.write(world, selected);
+  const target = selected ?? chosenServer(state, world);
+  const usual = target === null ? story.buttons?.request(world) : null;
+  return usual?.type === 'possible' ? usual.command : story.write(world, target);
 }
+
+/** The user's choice of the client's server. Undo can lead to a run in which it means nothing. */
+export const chosenServer = ({ clientServer, entry }: Looked, world: AnyWorld): ProcessId | null =>
+  clientServer !== null && entry.story.buttons?.read && processOf(world, clientServer) ? clientServer : null;
 
 /** The process that the views follow. Outside the Workbench, it is not one that the user has selected only to act on it. */
 export const watchedProcess = (state: PlayerState): ProcessId | null =>

@@ -5,6 +5,7 @@ import type { ProtocolTypes } from '../../../engine/kernel/protocol';
 import { nameIn } from '../../../engine/kernel/world';
 import type { AnyWorld } from '../../../engine/runs/any-trace';
 import { tokenize } from '../../../engine/scenario/tokens';
+import { asWord } from '../../../engine/text/as-word';
 
 /** A card's own Write. It asks for the values, and the defaults are those of the usual request. Null if nobody would take it. */
 export function writeVerb({ write, buttons }: Story<ProtocolTypes>, world: AnyWorld, id: ProcessId): OwnVerb | null {
@@ -27,5 +28,3 @@ export function writeVerb({ write, buttons }: Story<ProtocolTypes>, world: AnyWo
   ];
   return { says: requestName, did, command, form: { fields, commands } };
 }
-
-const asWord = (text: string): string => (/^[\p{L}\p{N}/._-]+$/u.test(text) ? text : JSON.stringify(text));

@@ -10,7 +10,7 @@ import { useLayout } from '../../layout/use-layout';
 import { useMouseActivity } from '../use-mouse-activity';
 import { ActButton } from './act-button';
 
-/** Kill with When, Split and Restore all. Write stands among them, unless the client holds it. */
+/** Kill with When, Split and Restore all. Write stands among them, unless the client holds it. Read needs a client for its answer. */
 export function ActButtons(): JSX.Element {
   const t = useWords();
   const { parts, client } = useLayout();
@@ -37,6 +37,7 @@ export function ActButtons(): JSX.Element {
         )}
       </div>
       {!client?.write && button('write')}
+      {client?.write === 0 && button('read')}
       {button('split')}
       {button('restore')}
     </div>

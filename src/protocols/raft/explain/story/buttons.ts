@@ -1,6 +1,7 @@
 import type { Buttons } from '../../../../engine/contract/buttons';
 import { toArray } from '../../../../engine/kernel/vector';
 import type { World } from '../../../../engine/kernel/world';
+import { asWord } from '../../../../engine/text/as-word';
 import { buttonText, impossible, largestMinority, othersUp, requestTo } from '../../../shared/buttons';
 import { writeIn } from '../../model/commands';
 import type { Raft } from '../../model/state';
@@ -13,9 +14,17 @@ export const buttons: Buttons<Raft> = {
   leader: leaderOf,
   minority: (world, leader) => largestMinority(world, overviewOf(world).voters, leader),
   requestName: buttonText('write'),
-  request(world) {
-    const leader = leaderOf(world);
-    return leader === null ? impossible(say('button.noLeader')) : requestTo(world, leader, `set x ${newValue(world)}`);
+  request(world, server) {
+    const target = server ?? leaderOf(world);
+    return target === null ? impossible(say('button.noLeader')) : requestTo(world, target, `set x ${newValue(world)}`);
+  },
+  read(world, server) {
+    const target = server ?? leaderOf(world);
+    const key =
+      toArray(world.requests)
+        .flatMap(({ request }) => writeIn(request)?.key ?? [])
+        .at(-1) ?? 'x';
+    return target === null ? impossible(buttonText('noLeaderToRead')) : requestTo(world, target, `get ${asWord(key)}`);
   },
   requestFields: [
     { label: say('button.key'), word: 2 },

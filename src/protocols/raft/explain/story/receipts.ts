@@ -4,21 +4,23 @@ import type { Step } from '../../../../engine/kernel/trace';
 import { at, lowerBound, slice } from '../../../../engine/kernel/vector';
 import type { ClientRequest, World } from '../../../../engine/kernel/world';
 import { comingMessages } from '../../../shared/receipts/coming-messages';
-import { actorBefore, ruledOut, targetWhileWaiting } from '../../../shared/receipts/request-history';
+import { actorBefore, ruledOut } from '../../../shared/receipts/request-history';
 import type { Command } from '../../model/commands';
 import { hasEntry, type Log, type Position, termAt } from '../../model/log';
 import type { Raft } from '../../model/state';
-import { contextOf, stableOf } from '../cluster';
+import { stableOf } from '../cluster';
 import { canAnyWin, canCommit, learnedBy, overviewOf } from './overview';
+import { isStale, positionOfRequest } from './stale-read';
 import { allColoured } from './term-colours';
 
 type Placed = Position & { readonly command: Command | null };
 
 export const receipts: Receipts<Raft> = {
   truth(past, asked) {
-    const { id, request, outcome } = asked;
-    if (request.type === 'get' || request.type === 'transfer') return { fate: null, isRead: true };
-    const position = contextOf(targetWhileWaiting(past, asked))?.waiting.find((each) => each.request === id);
+    const { request, outcome } = asked;
+    if (request.type === 'get' || request.type === 'transfer')
+      return { fate: isStale(past, asked) ? { type: 'stale' } : null, isRead: true };
+    const position = positionOfRequest(past, asked);
     if (position === undefined) {
       const hasFailed = outcome !== null && (outcome.type === 'lost' || outcome.result.error !== null);
       return { fate: hasFailed ? { type: 'dropped' } : null };

@@ -1,12 +1,15 @@
-import type { Buttons } from '../../../../engine/contract/buttons';
-import { buttonText, impossible, largestMinority, othersUp } from '../../../shared/buttons';
+import type { Buttons, UsualRequest } from '../../../../engine/contract/buttons';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import type { World } from '../../../../engine/kernel/world';
+import { buttonText, impossible, largestMinority, othersUp, requestTo } from '../../../shared/buttons';
 import { isQuorum } from '../../model/quorum-verifier';
 import type { ZooKeeper } from '../../model/state';
 import { counterOf } from '../../model/zxid';
 import { leaderOf } from '../ensemble';
+import { writeRequest } from '../request-text';
 import { overviewOf } from './overview';
 import { say } from './say';
-import { write } from './write';
+import { newestRead, newZnode, serverFor } from './write';
 
 export const buttons: Buttons<ZooKeeper> = {
   role: () => 'leader',
@@ -16,10 +19,8 @@ export const buttons: Buttons<ZooKeeper> = {
     return largestMinority(world, config.voters, leader, (ids) => isQuorum(config, ids));
   },
   requestName: buttonText('write'),
-  request(world) {
-    const command = write(world, null);
-    return command === null ? impossible(buttonText('noServer')) : { type: 'possible', command };
-  },
+  request: (world, server = null) => sending(world, server, newZnode(world)),
+  read: (world, server = null) => sending(world, server, newestRead(world)),
   requestFields: [
     { label: say('button.path'), word: 2 },
     { label: buttonText('value'), word: 3 },
@@ -33,3 +34,8 @@ export const buttons: Buttons<ZooKeeper> = {
     return leader !== null && counterOf(leader.role.lastProposed) <= config.initialCounter;
   },
 };
+
+function sending(world: World<ZooKeeper>, to: ProcessId | null, request: ZooKeeper['request']): UsualRequest {
+  const server = serverFor(world, to);
+  return server === null ? impossible(buttonText('noServer')) : requestTo(world, server, writeRequest(request));
+}

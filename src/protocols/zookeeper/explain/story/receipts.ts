@@ -11,6 +11,7 @@ import { epochOf, shortZxid } from '../../model/zxid';
 import { contextOf, logOf, placeOf } from '../ensemble';
 import { findWrite, majoritySide } from './overview';
 import { newestLeadership, type Proposed, proposalsSince } from './proposals';
+import { isStale } from './stale-read';
 import { requestLabel } from './tokens';
 import { canCommit } from './write-claims';
 
@@ -19,7 +20,9 @@ const longestName = 24;
 export const receipts: Receipts<ZooKeeper> = {
   truth: (past, asked) => ({
     name: { id: 'story.plain', values: { text: requestLabel(asked.request, longestName) } },
-    ...(isRead(asked.request) ? { fate: null, isRead: true } : truthOfWrite(past, asked)),
+    ...(isRead(asked.request)
+      ? { fate: isStale(past.head.world, asked) ? { type: 'stale' } : null, isRead: true }
+      : truthOfWrite(past, asked)),
   }),
   availability,
 };

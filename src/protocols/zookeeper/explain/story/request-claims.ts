@@ -13,6 +13,7 @@ import { whyItSurvives } from './fate';
 import type { Claim } from './kinds';
 import { hasWrite, isCommitted, overviewOf } from './overview';
 import { claimOf, say } from './say';
+import { isStale } from './stale-read';
 import { shortTo } from './tokens';
 
 /** The longest path, and the longest value, in a claim. */
@@ -48,9 +49,10 @@ export function answerClaim(
     return claimOf('unknown', null, {}, { about: subjects, because: safe ?? say('because.unknown') });
   }
   const reply = effects.find((effect) => effect.type === 'reply');
-  const request = reply && at(world.requests, reply.request)?.request;
+  const asked = reply && at(world.requests, reply.request);
   const own = contextOf(processOf(world, server));
-  if (reply === undefined || request === undefined || own === null) return null;
+  if (reply === undefined || asked === undefined || own === null) return null;
+  const { request } = asked;
   const { zxid } = reply.result;
   const isOff = world.setup.rulesOff.includes('commit-before-apply');
   // With the rule on, a leader that has lost its disk can also lack a write that was committed.
@@ -71,7 +73,8 @@ export function answerClaim(
     ...resultOf(request, reply.result, id === 'oldData' ? newest : reply.result),
   };
   const newer = { ...values, ...resultOf(request, newest, reply.result) };
-  const because = isKey && isEarly ? early : say(`because.${id}`, newer);
+  const hasMissed = isStale(world, asked);
+  const because = isKey && isEarly ? early : say(`because.${hasMissed ? 'staleRead' : id}`, newer);
   const [old, now] = [own, leader].map((knows) => lastWriteTo(request.path, knows));
   const terms =
     id === 'oldData' && request.type === 'getData' && old !== undefined && now !== undefined && newest.error === null
@@ -82,7 +85,7 @@ export function answerClaim(
           },
         ]
       : [];
-  return claimOf(id, server, values, { ...more, because, isKey, terms });
+  return claimOf(id, server, values, { ...more, because, isKey: isKey || hasMissed, terms });
 }
 
 type Result = ReturnType<typeof readIn>;

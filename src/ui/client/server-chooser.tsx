@@ -1,0 +1,40 @@
+import { type JSX, memo, useState } from 'react';
+import { useWords } from '../../engine/i18n/use-words';
+import { nameIn } from '../../engine/kernel/world';
+import { currentTrace } from '../../engine/runs/selectors';
+import { nextServer } from '../../state/player/acts/buttons';
+import { usePlayer } from '../../state/player/use-player';
+import { Chevron } from '../controls/chevron';
+import { late } from '../late/late';
+
+const ServerMenu = late(async () => (await import('./server-menu')).ServerMenu);
+
+/** The name of the client, with the server of its next request. */
+export const ServerChooser = memo(function ServerChooser(): JSX.Element {
+  const t = useWords();
+  const [anchor, setAnchor] = useState<Element | null>(null);
+  const name = usePlayer((state) => {
+    const server = nextServer(state);
+    return server === null ? null : nameIn(currentTrace(state), server);
+  });
+  return (
+    <>
+      <button
+        type="button"
+        className="client-server"
+        aria-label={t('story.client.server', { name: name ?? 'none' })}
+        aria-haspopup="dialog"
+        aria-expanded={anchor !== null}
+        data-testid="client-server"
+        onClick={({ currentTarget }) => setAnchor(anchor === null ? currentTarget : null)}
+      >
+        <b>{t('story.client')}</b>
+        <span>
+          {name}
+          <Chevron />
+        </span>
+      </button>
+      {anchor !== null && <ServerMenu anchor={anchor} close={() => setAnchor(null)} />}
+    </>
+  );
+});
