@@ -1,4 +1,4 @@
-import type { ProcessId } from '../kernel/ids';
+import type { Duration, ProcessId } from '../kernel/ids';
 import type { ProtocolTypes } from '../kernel/protocol';
 import type { Sentence } from '../kernel/sentence';
 import type { World } from '../kernel/world';
@@ -19,6 +19,8 @@ export interface Buttons<P extends ProtocolTypes> {
   read?(world: World<P>, server?: ProcessId | null): UsualRequest;
   /** What a card asks for before it sends the command of `Story.write`. `word` counts from 0, which is the process. */
   readonly requestFields: readonly { readonly label: Sentence; readonly word: number }[];
+  /** How long the others wait for a leader at most, if a slow disk can keep it silent. */
+  longestWait?(world: World<P>): Duration;
   /** Whether a new leader has not got a write yet. Only that shows that the cluster works again. */
   awaitsFirstWrite?(world: World<P>): boolean;
   /** Whether a leader takes writes, and the other running servers are a quorum without it. */

@@ -4,7 +4,7 @@ import type { ProtocolTypes } from '../kernel/protocol';
 import { hasCutLink } from '../kernel/world';
 import type { AnyWorld } from './any-trace';
 
-/** The acts of "Restore all". The network heals first, so that no process starts behind a cut. */
+/** The acts of "Restore all", except those for slow links and disks. The network heals first, so that no process starts behind a cut. */
 export function repairs(world: AnyWorld): readonly Act<ProtocolTypes>[] {
   const acts: Act<ProtocolTypes>[] = hasCutLink(world) ? [{ type: 'heal', who: [] }] : [];
   const { start, processes } = world.setup;

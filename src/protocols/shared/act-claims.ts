@@ -6,19 +6,12 @@ import type { Facts, ProtocolTypes } from '../../engine/kernel/protocol';
 import { worldAt } from '../../engine/kernel/run';
 import type { Sentence } from '../../engine/kernel/sentence';
 import { last, toArray } from '../../engine/kernel/vector';
-import {
-  hasCutLink,
-  isRunning,
-  nameIn,
-  positionOf,
-  processOf,
-  type Range,
-  sidesOf,
-  type World,
-} from '../../engine/kernel/world';
+import { hasCutLink, isRunning, nameIn, positionOf, processOf, sidesOf, type World } from '../../engine/kernel/world';
+import { rangeText } from '../../engine/text/range-text';
 import { unusual } from './key-sentences';
 import { linksAtOnce, namesOf } from './links-at-once';
 import { about, claim, general, news } from './story';
+import { timingAtOnce } from './timing-claim';
 
 export type ActKind = `act.${Act<ProtocolTypes>['type']}`;
 
@@ -61,14 +54,13 @@ export function actClaims<P extends ProtocolTypes>(
   const says = general(id, 'factor' in act ? speedOf(past, act) : values);
   // A request is the act of a client.
   const actor = 'process' in act && act.type !== 'request' ? act.process : null;
-  return [
-    claim(`act.${act.type}`, says, news, {
-      actor,
-      because,
-      chapter: title,
-      about: 'process' in act ? about(act.process) : [],
-    }),
-  ];
+  const own = claim<ActKind>(`act.${act.type}`, says, news, {
+    actor,
+    because,
+    chapter: title,
+    about: 'process' in act ? about(act.process) : [],
+  });
+  return [{ ...own, ...timingAtOnce(past) }];
 }
 
 /** Whether the user has stopped a process or cut a link. Other acts, such as a slow link, can only prepare a run. */
@@ -96,9 +88,6 @@ function aboutMessages<P extends ProtocolTypes>(past: Past<P>, id: MessageId): r
   ];
 }
 
-const timeOf = ([shortest, longest]: Range): string =>
-  `${shortest === longest ? '' : `${shortest / 1000}–`}${longest / 1000} ms`;
-
 /** `kind` says whether a cut stops both directions. */
 function linkValues<P extends ProtocolTypes>(past: Past<P>): Facts {
   const meant = linksAtOnce(past);
@@ -118,7 +107,7 @@ function valuesOf<P extends ProtocolTypes>(
     ...('from' in act && { from: nameIn(past, act.from), to: nameIn(past, act.to) }),
     ...((act.type === 'cut' || act.type === 'latency') && linkValues(past)),
     ...(act.type === 'slowLink' && fastFrom(past, act.from)),
-    ...(act.type === 'latency' && { time: timeOf(act.range) }),
+    ...(act.type === 'latency' && { time: rangeText(act.range) }),
     ...(act.type === 'byHand' && { isOn: act.isOn }),
     ...('share' in act && { percent: Math.round(act.share * 100) }),
     ...(act.type === 'request' && { request: request(act.request) }),

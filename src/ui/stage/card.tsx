@@ -14,17 +14,20 @@ import { paintOf } from './era-colour';
 import { eraClass } from './mark';
 import { RingedName } from './ring';
 import type { Box, Row } from './row';
+import { DiskMark } from './timing-marks';
 
 interface NamedProps extends CardProps {
   readonly name: string;
   readonly ring: ScaledRing | null;
   readonly now: number;
+  /** With 2, its disk takes twice as long as in the setup. */
+  readonly diskSlowness?: number | undefined;
   /** Replaces the words of the upper half, which a cause covers. */
   readonly heading: Heading | null;
 }
 
 /** A process: its memory above, and its disk below. */
-export function Card({ name, ring, now, heading, ...props }: NamedProps): JSX.Element {
+export function Card({ name, ring, now, heading, diskSlowness = 1, ...props }: NamedProps): JSX.Element {
   const { box, row, place, face } = props;
   const { bottom } = memoryOf(props);
   const top = row.top - (heading?.rise ?? 0);
@@ -42,6 +45,7 @@ export function Card({ name, ring, now, heading, ...props }: NamedProps): JSX.El
       {isStale && <path className="card-hatch" d={hatching(box, top, bottom)} />}
       <RingedName name={label} dial={dial} ring={ring} era={paintOf(place)} now={now} />
       <Contents {...props} longName={longName} hasHeading={heading !== null} />
+      {diskSlowness !== 1 && place.kept !== null && <DiskMark {...props} slowness={diskSlowness} />}
       {heading && <CardHeading heading={heading} />}
       {face.footer && <CardFooter {...props} footer={face.footer} ring={ring} now={now} />}
     </g>

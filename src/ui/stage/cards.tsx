@@ -125,6 +125,7 @@ export function Cards({
               ring={rings[i] ?? null}
               pointed={pointed?.[i] ?? null}
               markedDisk={markedDisk}
+              diskSlowness={world.processes[i]?.disk.slowness}
               name={nameIn(world, box.id)}
             />
             {box.id === chosen?.id && (

@@ -45,6 +45,7 @@ export function StillCards({ story, lanes, cause, ...props }: StillProps): JSX.E
             face={faces[i] as Face}
             ring={rings[i] ?? null}
             markedDisk={props.markedDisk}
+            diskSlowness={world.processes[i]?.disk.slowness}
             heading={cause?.process === box.id ? cause.heading : null}
             name={nameIn(world, box.id)}
           />

@@ -4,6 +4,7 @@ import type { ProcessId } from '../../../engine/kernel/ids';
 import { oncePer } from '../../../engine/kernel/once-per';
 import type { Facts, ProtocolTypes } from '../../../engine/kernel/protocol';
 import type { Sentence } from '../../../engine/kernel/sentence';
+import { timingResets } from '../../../engine/kernel/timing-changes';
 import { isRunning, nameIn, processOf, sidesOf } from '../../../engine/kernel/world';
 import type { AnyWorld } from '../../../engine/runs/any-trace';
 import { repairs } from '../../../engine/runs/repairs';
@@ -108,7 +109,7 @@ function split(world: AnyWorld, minority: readonly ProcessId[]): ActButton['effe
 }
 
 function restore(world: AnyWorld): ActButton['effect'] {
-  const acts = repairs(world);
+  const acts = [...timingResets(world), ...repairs(world)];
   return acts.length === 0 ? disabled('nothingBroken') : acting(acts);
 }
 

@@ -1,9 +1,11 @@
-import { milliseconds } from '../../../engine/kernel/ids';
+import type { Story } from '../../../engine/contract/story';
+import { duration, milliseconds, type ProcessId } from '../../../engine/kernel/ids';
 import { runLimits } from '../../../engine/kernel/limits';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
-import { isRunning, type Link, nameIn, type Process, positionOf } from '../../../engine/kernel/world';
+import { isFar } from '../../../engine/kernel/timing-changes';
+import { isRunning, type Link, nameIn, type Process, positionOf, type Range } from '../../../engine/kernel/world';
 import type { AnyWorld } from '../../../engine/runs/any-trace';
-import { type Amount, item, type MenuItem, plain, span } from './menu-items';
+import { type Amount, type AnyAct, item, type MenuItem, plain, span } from './menu-items';
 
 type AnyProcess = Process<ProtocolTypes>;
 
@@ -26,9 +28,35 @@ export const diskItems = ({ id: process, disk }: AnyProcess): readonly MenuItem[
   plain('wipe', { type: 'wipe', process }),
 ];
 
-/** The same with the usual factor, so that nothing needs typing. */
-export const plainDiskItems = (process: AnyProcess): readonly MenuItem[] =>
-  diskItems(process).map(({ id, amount, actFor }) => item(id, actFor && (() => actFor(amount?.value ?? 0))));
+/** The same without a number to type. The fastest write then lasts half as long again as the others wait for a leader. */
+export function plainDiskItems(
+  process: AnyProcess,
+  world: AnyWorld,
+  { buttons }: Story<ProtocolTypes>,
+): readonly MenuItem[] {
+  const needed = Math.ceil((1.5 * (buttons?.longestWait?.(world) ?? 0)) / Math.max(1, world.setup.timing.disk[0]));
+  const factor = Math.min(slower.most, Math.max(slower.value, needed));
+  return diskItems(process).map(({ id, actFor }) => item(id, actFor && (() => actFor(factor))));
+}
+
+/** With a larger factor, the first late heartbeat would start an election in Raft. */
+const farFactor = 8;
+const leastFar = milliseconds(10);
+
+/** Moves a process far away from all others, or back. Its links to those that stay far away remain slow. */
+export function moveActs(
+  world: AnyWorld,
+  from: ProcessId,
+): { readonly id: 'moveFar' | 'moveBack'; readonly acts: readonly AnyAct[] } {
+  const { latency } = world.setup.timing;
+  const others = world.processes.map(({ id }) => id).filter((id) => id !== from);
+  const setting = (range: Range, ids: readonly ProcessId[]): readonly AnyAct[] =>
+    ids.map((to) => ({ type: 'latency', from, to, range }));
+  const far = duration(Math.max(leastFar, farFactor * latency[1]));
+  if (!isFar(world, from)) return { id: 'moveFar', acts: setting([far, far], others) };
+  const near = others.filter((id) => !isFar(world, id));
+  return { id: 'moveBack', acts: setting(latency, near.length > 0 ? near : others) };
+}
 
 export const clockItems = ({ id: process, skew }: AnyProcess): readonly MenuItem[] => [
   skew === 1

@@ -13,7 +13,7 @@ import { hasScissors } from '../hands/offer-scissors';
 import { BenchSections } from './bench-sections';
 import type { AnyAct } from './menu-items';
 import { MenuRows } from './menu-rows';
-import { clockItems, firingItems, lifeItems, peerItems, plainDiskItems } from './process-items';
+import { clockItems, firingItems, lifeItems, moveActs, peerItems, plainDiskItems } from './process-items';
 import { VariableList } from './variable-list';
 import './process-menu.css';
 
@@ -22,11 +22,11 @@ export interface ProcessMenuProps {
   readonly world: AnyWorld;
   readonly variables: Variables | null;
   readonly anchor: Element;
-  perform(deed: AnyAct | string, name?: string): void;
+  perform(deed: AnyAct | readonly AnyAct[] | string, name?: string): void;
   close(): void;
 }
 
-/** The menu behind "More": the variables, and five verbs after those of the protocol. The Workbench adds everything that needs a number or a text. */
+/** The menu behind "More": the variables, and six verbs after those of the protocol. The Workbench adds everything that needs a number or a text. */
 export function ProcessMenu({ process, world, variables, anchor, perform, close }: ProcessMenuProps): JSX.Element {
   const t = useWords();
   const player = usePlayerStore();
@@ -57,7 +57,8 @@ export function ProcessMenu({ process, world, variables, anchor, perform, close 
       </Menu>
     );
   const timers = isByHand(world) ? firingItems(process, (timer) => ownName(t, portrait, `timer.${timer}`)) : [];
-  const more = isWorkbench ? clockItems(process) : hasDisk ? plainDiskItems(process) : [];
+  const more = isWorkbench ? clockItems(process) : hasDisk ? plainDiskItems(process, world, story) : [];
+  const move = moveActs(world, process.id);
   return (
     <Menu {...menu}>
       <section className="process-menu">
@@ -71,9 +72,18 @@ export function ProcessMenu({ process, world, variables, anchor, perform, close 
         ))}
         <MenuRows items={[...timers, ...lifeItems(process), ...more]} perform={perform} />
         {!isWorkbench && world.processes.length > 1 && (
-          <button type="button" onClick={() => showLinks(true)} data-menu-item="links">
-            {t('hands.oneLink')}
-          </button>
+          <>
+            <button
+              type="button"
+              onClick={() => perform(move.acts, t(`story.did.${move.id}`, { name }))}
+              data-menu-item={move.id}
+            >
+              {t(`menu.${move.id}`)}
+            </button>
+            <button type="button" onClick={() => showLinks(true)} data-menu-item="links">
+              {t('hands.oneLink')}
+            </button>
+          </>
         )}
       </section>
       {isWorkbench && <BenchSections {...{ process, world, perform, hasDisk, split }} />}

@@ -10,7 +10,7 @@ import type { Row } from '../../stage/row';
 
 interface Deeds {
   /** Carries out an act or a command, if possible. The name is for the offer, and the default is the command. */
-  perform(deed: Act<ProtocolTypes> | string, name?: string): boolean;
+  perform(deed: Act<ProtocolTypes> | readonly Act<ProtocolTypes>[] | string, name?: string): boolean;
   /** For a moment after an act, a button that undoes it. Then null. */
   readonly offer: JSX.Element | null;
   /** Whether another act has followed while the offer stood. */

@@ -1,4 +1,5 @@
 import type { Buttons } from '../../../../engine/contract/buttons';
+import { milliseconds } from '../../../../engine/kernel/ids';
 import { toArray } from '../../../../engine/kernel/vector';
 import type { World } from '../../../../engine/kernel/world';
 import { asWord } from '../../../../engine/text/as-word';
@@ -30,6 +31,7 @@ export const buttons: Buttons<Raft> = {
     { label: say('button.key'), word: 2 },
     { label: buttonText('value'), word: 3 },
   ],
+  longestWait: ({ setup }) => milliseconds(setup.config.electionTimeout[1]),
   canSpareLeader(world) {
     const { leader, members } = overviewOf(world);
     return leader !== null && areEnough(members, othersUp(world, leader.id));

@@ -6,6 +6,7 @@ import type { Sentence } from '../../../../engine/kernel/sentence';
 import { last, lowerBound } from '../../../../engine/kernel/vector';
 import { hasCutLink, isRunning, nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { about } from '../../../shared/story';
+import { unawaitedFar } from '../../../shared/timing-claim';
 import { isSame } from '../../model/memory';
 import { isQuorum, quorumSize } from '../../model/quorum-verifier';
 import type { ZooKeeper } from '../../model/state';
@@ -292,6 +293,8 @@ function whyCommitted(world: World<ZooKeeper>, zxid: Zxid): Sentence {
       (last(server.disk.stable.history)?.zxid ?? 0) < zxid,
   );
   if (slow !== undefined) return surprise('slowDisk', { name: nameIn(world, slow.id) });
+  const far = unawaitedFar(world, config.voters, ({ disk }) => hasWrite(disk.stable.history, zxid));
+  if (far !== null) return far;
   const values = { zxid: shortZxid(zxid) };
   if (config.groups !== null) return say('because.committedByGroups', values);
   // Without a rule, a leader can commit before it has the ACKs.
