@@ -125,6 +125,7 @@ export const alarms: AlarmRules<Line> = {
     'unresolved-name': anyOf(lookupAtStart, lookupAtDial),
     'no-route': noRoute,
     'wrong-id': /cluster ID mismatch/,
+    'late-heartbeats': /send out heartbeat on time|server is likely overloaded/,
     'slow-disk': /slow fdatasync|sync duration of/,
   },
 };

@@ -8,7 +8,12 @@ import type { Lines, Seen } from './lines';
 import { type Members, readTimeoutMs } from './members';
 import { say } from './say';
 
-const lessons = { 'wrong-id': 'reads-and-members', 'slow-disk': 'the-log', silent: 'terms-and-votes' } as const;
+const lessons = {
+  'wrong-id': 'reads-and-members',
+  'slow-disk': 'the-log',
+  silent: 'terms-and-votes',
+  'late-heartbeats': 'terms-and-votes',
+} as const;
 
 export function findingsOf(log: Lines, members: Members, reigns: readonly Reign[]): readonly Finding[] {
   const finding = (kind: keyof typeof lessons, id: string, events: readonly Seen[], more: Facts = {}): Finding => {
@@ -30,7 +35,7 @@ export function findingsOf(log: Lines, members: Members, reigns: readonly Reign[
   const says = say(receivers.length > 0 ? 'wrong-id.received' : 'wrong-id.received.nameless', {
     names: receivers.map(members.nameOf),
   });
-  return [
+  const found = [
     ...(ignored.length > 0
       ? [{ ...finding('wrong-id', mixed, ignored), says, because: say('wrong-id.received.because') }]
       : []),
@@ -53,6 +58,18 @@ export function findingsOf(log: Lines, members: Members, reigns: readonly Reign[
     ),
     ...[...groupBy(blamingTimeouts(log, members), ({ peer }) => peer)].map(([id, events]) =>
       finding('silent', id, events),
+    ),
+  ];
+  // The heartbeats of a member with a slow disk or a long silence are late too.
+  const isExplained = (id: string): boolean =>
+    found.some((each) => ['slow-disk', 'silent'].includes(each.kind) && (each.id === id || !isNamed(id)));
+  const late = [...groupBy(log.all('lateHeartbeat'), ({ by }) => by)].filter(([id]) => !isExplained(id));
+  return [
+    ...found,
+    ...late.map(([id, events]) =>
+      finding('late-heartbeats', id, events, {
+        time: spanText(events.reduce((most, { lateMs }) => Math.max(most, lateMs), 0)),
+      }),
     ),
   ];
 }

@@ -39,6 +39,8 @@ export type Line =
   | { readonly kind: 'reaches'; readonly peer: string }
   | { readonly kind: 'configuration'; readonly voters: readonly string[]; readonly learners: readonly string[] }
   | { readonly kind: 'slowDisk'; readonly tookMs: number }
+  /** The time by which the gap between two heartbeats has exceeded two intervals. */
+  | { readonly kind: 'lateHeartbeat'; readonly lateMs: number }
   | { readonly kind: 'end' };
 
 interface Ballot {
@@ -150,6 +152,20 @@ const repeats = { repeats: true } as const;
 const isTurn = { isTurn: true } as const;
 const timeless = { repeats: true, isTimeless: true } as const;
 const slowDisk = ([took]: Groups): Line => ({ kind: 'slowDisk', tookMs: millisecondsOf(took) });
+
+/** etcd 2 does not log its interval. */
+const defaultHeartbeatMs = 100;
+
+/** A busy host often delays a heartbeat by less than an interval, which does no harm. Some JSON records count in seconds. */
+function lateHeartbeat([late]: Groups, line: string): Line | null {
+  const spanOf = (text: string): number => millisecondsOf(text.endsWith('s') ? text : `${text}s`);
+  const interval = /(?:exceeded the |heartbeat-interval\W+)(\d[\d.hms]*)/.exec(line)?.[1];
+  const lateMs = spanOf(late ?? '');
+  return lateMs < (interval === undefined ? defaultHeartbeatMs : spanOf(interval))
+    ? null
+    : { kind: 'lateHeartbeat', lateMs };
+}
+
 const limit = ([timeout]: Groups): Line => ({ kind: 'limit', timeoutMs: millisecondsOf(timeout) });
 
 export const rules: readonly Rule[] = [
@@ -248,6 +264,12 @@ export const rules: readonly Rule[] = [
     { repeats: true, isWeak: true },
   ),
   rule('slow fdatasync', `took\\W+${duration}`, slowDisk, timeless),
+  rule(
+    'send out heartbeat on time',
+    '(?:(?:timeout|exceeded) for |exceeded-duration\\W+)(\\d[\\d.hms]*)["\\\\,)}]',
+    lateHeartbeat,
+    timeless,
+  ),
   rule('sync duration of', `sync duration of ${duration}`, slowDisk, timeless),
 ];
 

@@ -72,6 +72,7 @@ export interface Finding extends Said {
     | 'client-ahead'
     | 'no-call-back'
     | 'wrong-id'
+    | 'late-heartbeats'
     | 'bad-epoch'
     | 'slow-disk'
     | 'silent'
@@ -88,7 +89,7 @@ export interface Finding extends Said {
 
 /** Whether a finding can be the reason why others fail to reach its server. */
 export const explainsAbsence = ({ kind }: Finding): boolean =>
-  kind !== 'slow-disk' && kind !== 'admin-port' && kind !== 'client-ahead';
+  kind !== 'slow-disk' && kind !== 'late-heartbeats' && kind !== 'admin-port' && kind !== 'client-ahead';
 
 /** A time in which a server looked for a leader. */
 export interface Search {
