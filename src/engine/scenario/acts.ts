@@ -67,14 +67,14 @@ function actsOn<P extends ProtocolTypes>(
   action: Exclude<OnProcesses<P>, OnTimer<P>>,
   ids: readonly ProcessId[],
 ): readonly Act<P>[] {
-  const [first, second] = ids;
+  const [first] = ids;
   if (action.verb === 'heal') return [{ type: 'heal', who: ids }];
   if (action.verb === 'partition') return [{ type: 'partition', groups: inGroups(action.groups, ids) }];
   if (action.verb === 'regroup') return [{ type: 'partition', groups: inGroups(action.groups, ids), heals: true }];
   if (action.verb === 'slow') return slowDown(trace, action, ids);
   if (action.verb === 'skew' || action.verb === 'request') return first === undefined ? [] : [onOne(action, first)];
   if (action.verb === 'cut' || action.verb === 'loss' || action.verb === 'latency')
-    return first === undefined || second === undefined ? [] : [onLink(action, first, second)];
+    return ids.flatMap((from, i) => ids.slice(i + 1).map((to) => onLink(action, from, to)));
   if (!('voters' in action)) return actsOfLife(trace, action.verb, ids);
   const acts = actsOfLife(trace, action.verb, ids.slice(0, action.who.length));
   const voters = ids.slice(action.who.length).sort((a, b) => a - b);

@@ -9,6 +9,8 @@ export type Command<P extends ProtocolTypes> = CommandBody<P> & { readonly place
 
 export type CommandBody<P extends ProtocolTypes> =
   | { readonly verb: LifeVerb; readonly who: readonly Who[]; readonly voters?: readonly Who[] }
+  /** Lets this time pass, and then resumes the same processes. */
+  | { readonly verb: 'pause'; readonly who: readonly Who[]; readonly span: Duration }
   | { readonly verb: 'partition' | 'regroup'; readonly groups: readonly (readonly Who[])[] }
   | { readonly verb: 'cut'; readonly from: Who; readonly to: Who; readonly bothWays: boolean }
   | { readonly verb: 'heal'; readonly who: readonly Who[] }
@@ -21,8 +23,9 @@ export type CommandBody<P extends ProtocolTypes> =
       readonly who: readonly Who[];
       readonly factor: number;
     }
-  | { readonly verb: 'loss'; readonly between: readonly [Who, Who]; readonly share: number }
-  | { readonly verb: 'latency'; readonly between: readonly [Who, Who]; readonly range: Range }
+  /** This command and the next one change the link of each pair of these processes. */
+  | { readonly verb: 'loss'; readonly between: readonly Who[]; readonly share: number }
+  | { readonly verb: 'latency'; readonly between: readonly Who[]; readonly range: Range }
   | { readonly verb: 'skew'; readonly who: Who; readonly factor: number }
   | { readonly verb: 'timer'; readonly who: Who; readonly timer: TimerName; readonly after: Duration }
   | { readonly verb: 'by'; readonly isByHand: boolean }

@@ -3,13 +3,13 @@ import type { ProtocolEntry } from '../contract/entry';
 import type { Act, Refusal } from '../kernel/act';
 import { unordered } from '../kernel/agenda';
 import { failedCall, failureSentence } from '../kernel/code';
-import { type Instant, instant } from '../kernel/ids';
+import { type Duration, type Instant, instant } from '../kernel/ids';
 import { runLimits } from '../kernel/limits';
 import type { ProtocolTypes } from '../kernel/protocol';
 import { extend, intervene } from '../kernel/run';
 import type { Sentence } from '../kernel/sentence';
 import type { Trace } from '../kernel/trace';
-import { last } from '../kernel/vector';
+import { last, toArray } from '../kernel/vector';
 import { type Action, actsOf } from './acts';
 import { checkExpected } from './check-expected';
 import type { Command, RunGoal, Texts } from './command';
@@ -49,8 +49,24 @@ export function execute<P extends ProtocolTypes>(
     case 'note':
       return { trace, clock, outcome: { type: 'noted', texts: command.texts } };
     default:
-      return act({ trace, clock }, command, entry);
+      return 'span' in command ? pauseFor({ trace, clock }, command, entry) : act({ trace, clock }, command, entry);
   }
+}
+
+/** By the end of the pause, a role such as `leader` can mean another process. So this resumes those that it has paused. */
+function pauseFor<P extends ProtocolTypes>(
+  progress: Progress<P>,
+  command: Extract<Command<P>, { readonly span: Duration }>,
+  entry: ProtocolEntry<P>,
+): Executed<P> {
+  const paused = act(progress, command, entry);
+  if (paused.outcome.type !== 'done') return paused;
+  const who = toArray(paused.trace.interventions, progress.trace.interventions.length).flatMap(({ act: done }) =>
+    'process' in done ? ({ type: 'process', id: done.process, column: command.place.column } as const) : [],
+  );
+  const waited = runUntil(paused, command, { type: 'duration', span: command.span }, entry);
+  if (waited.outcome.type !== 'done') return waited;
+  return act(waited, { verb: 'resume', who, place: command.place, text: command.text }, entry);
 }
 
 function act<P extends ProtocolTypes>(

@@ -8,7 +8,7 @@ import type { Setup } from '../kernel/world';
 import { readShare } from '../text/share';
 import { type Command, type CommandBody, type LifeVerb, lifeVerbs, type Texts, type Who } from './command';
 import type { Condition } from './condition';
-import { type Cursor, cursorOver, takeAs, takeEnd, takeQuantity, takeQuantityIfAny, takeWord } from './cursor';
+import { type Cursor, cursorOver, takeAs, takeEnd, takeQuantity, takeSpan, takeSpanIfAny, takeWord } from './cursor';
 import type { Diagnostic, Place } from './problem';
 import { longestSpan, readDuration, readFactor, readRange, writeDuration } from './quantities';
 import { milestoneNamed, takeCondition, takeMilestone } from './read-condition';
@@ -166,13 +166,13 @@ function takeAfter<P extends ProtocolTypes>(reader: Reader<P>, cursor: Cursor, v
     case 'slow':
       return takeSlow(cursor, names);
     case 'loss': {
-      const between = takePair(cursor, names);
+      const between = takeLinks(cursor, names);
       const share = between && takeQuantity(cursor, readShare, 'scenario.share');
       return between === null || share === null ? null : { verb, between, share };
     }
     case 'latency': {
-      const between = takePair(cursor, names);
-      const range = between && takeQuantity(cursor, readRange, `scenario.range ${writeDuration(longestSpan)}`);
+      const between = takeLinks(cursor, names);
+      const range = between && takeSpan(cursor, readRange, `scenario.range ${writeDuration(longestSpan)}`);
       return between && range && { verb, between, range };
     }
     case 'skew': {
@@ -180,6 +180,8 @@ function takeAfter<P extends ProtocolTypes>(reader: Reader<P>, cursor: Cursor, v
       const factor = who && takeFactor(cursor);
       return who === null || factor === null ? null : { verb, who, factor };
     }
+    case 'pause':
+      return takePause(cursor, names);
     case 'timer':
       return takeTimer(cursor, names);
     case 'by':
@@ -200,17 +202,29 @@ function takeAfter<P extends ProtocolTypes>(reader: Reader<P>, cursor: Cursor, v
 function takeLife<P extends ProtocolTypes>(cursor: Cursor, names: Names, word: string): CommandBody<P> | null {
   const verb = lifeVerbs.find((name): name is LifeVerb => name === word);
   const starts = verb === 'start' || verb === 'restart';
-  const who = takeEach(cursor, names, starts ? 'with' : '/');
+  const who = takeEach(cursor, names, starts ? /^with$/ : undefined);
   if (verb === undefined || who === null) return null;
   if (!starts || !takeWord(cursor, 'with')) return { verb, who };
   const voters = takeWord(cursor, 'voters') ? takeEach(cursor, names) : cursor.fail('scenario.word voters');
   return voters && { verb, who, voters };
 }
 
+/** Without `for`, the duration needs a unit, because the 2 of `pause S1 2` can be meant as a process. */
+function takePause<P extends ProtocolTypes>(cursor: Cursor, names: Names): CommandBody<P> | null {
+  const who = takeEach(cursor, names, /^(?:for$|\d)/);
+  if (who === null || cursor.peek() === null) return who && { verb: 'pause', who };
+  const span = takeWord(cursor, 'for')
+    ? takeSpan(cursor, readDuration, 'scenario.span')
+    : takeQuantity(cursor, readDuration, 'scenario.processOrSpan');
+  return span === null ? null : { verb: 'pause', who, span };
+}
+
 const takeFactor = (cursor: Cursor): number | null =>
   takeQuantity(cursor, readFactor, `scenario.factor ${runLimits.factor.from}x..${runLimits.factor.to}x`);
 
-function takePair(cursor: Cursor, names: Names): readonly [Who, Who] | null {
+/** Two processes, or `all`. */
+function takeLinks(cursor: Cursor, names: Names): readonly Who[] | null {
+  if (cursor.peek()?.text.toLowerCase() === 'all') return takeEach(cursor, names);
   const first = takeWho(cursor, names);
   const second = first && takeOther(cursor, names, first);
   return first && second && [first, second];
@@ -259,7 +273,7 @@ function takeDelay<P extends ProtocolTypes>(cursor: Cursor, names: Names): Comma
   const pattern = takePattern(cursor, names, ['by']);
   if (pattern === null) return null;
   if (!takeWord(cursor, 'by')) return cursor.fail('scenario.word by');
-  const by = takeQuantity(cursor, (text) => readDuration(text) || null, 'scenario.delay');
+  const by = takeSpan(cursor, (text) => readDuration(text) || null, 'scenario.delay');
   return by && { verb: 'delay', pattern, by };
 }
 
@@ -269,7 +283,7 @@ function takeTimer<P extends ProtocolTypes>(cursor: Cursor, names: Names): Comma
   const text = who && takeAs(cursor, (word) => word || null, 'scenario.timerName');
   if (who === null || text === null) return null;
   if (!takeWord(cursor, 'in')) return cursor.fail('scenario.word in');
-  const after = takeQuantity(cursor, readDuration, 'scenario.span');
+  const after = takeSpan(cursor, readDuration, 'scenario.span');
   return after === null ? null : { verb: 'timer', who, timer: { column, text }, after };
 }
 
@@ -296,7 +310,7 @@ function takeSlow<P extends ProtocolTypes>(cursor: Cursor, names: Names): Comman
 }
 
 function takeRun<P extends ProtocolTypes>(reader: Reader<P>, cursor: Cursor): CommandBody<P> | null {
-  const span = takeQuantityIfAny(cursor, readDuration);
+  const span = takeSpanIfAny(cursor, readDuration);
   if (span !== null) return { verb: 'run', until: { type: 'duration', span } };
   const condition = takeWord(cursor, 'until') ? takeCondition(reader, cursor) : takeShortGoal(reader, cursor);
   return condition && { verb: 'run', until: { type: 'condition', condition } };

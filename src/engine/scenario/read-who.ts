@@ -40,8 +40,8 @@ export function takeWho(cursor: Cursor, names: Names): Who | null {
   return who;
 }
 
-/** Reads names up to the end of the line or a slash. `all` means every process. */
-export function takeEach(cursor: Cursor, names: Names, end = '/'): readonly Who[] | null {
+/** Reads names up to the end of the line, or to a word that matches `end`. `all` means every process. */
+export function takeEach(cursor: Cursor, names: Names, end = /^\/$/): readonly Who[] | null {
   const token = cursor.peek();
   if (token?.text.toLowerCase() === 'all' && !token.isQuoted) {
     cursor.skip();
@@ -54,7 +54,7 @@ export function takeEach(cursor: Cursor, names: Names, end = '/'): readonly Who[
     cursor.skip();
   }
   const next = cursor.peek();
-  const isComplete = found.length > 0 && (next === null || next.text.toLowerCase() === end);
+  const isComplete = found.length > 0 && (next === null || end.test(next.text.toLowerCase()));
   return isComplete ? found : cursor.fail(whoExpected(names));
 }
 

@@ -151,14 +151,8 @@ function spanShape(role: TimeRole, isRange: boolean): TimeShape {
 }
 
 function readMsRange(field: Field, [from, to]: MsRange): MsRange {
-  const [low, high] = readSpan(field, [milliseconds(from), milliseconds(to)], withUnits(String(field.value)));
+  const [low, high] = readSpan(field, [milliseconds(from), milliseconds(to)]);
   return [low / 1000, high / 1000];
-}
-
-/** Bare numbers are milliseconds, except next to another unit: `1..2s` could begin at 1 ms or at 1 s. */
-function withUnits(text: string): string {
-  const ends = text.split('..').map((end) => /^([\d.]+) ?(?:ms)?$/.exec(end.trim())?.[1]);
-  return ends.includes(undefined) ? text : ends.map((end) => `${end}ms`).join('..');
 }
 
 function writeMsRange([from, to]: MsRange): string {

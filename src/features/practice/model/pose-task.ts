@@ -64,6 +64,7 @@ export function tooManyHoursIn(tasks: readonly Task[], library: Library, file: s
     const read = carrying({ type: 'tasks', tasks }, () => readGoal(scenario, library, `${file}: ${id}`, revision));
     for (const command of read.ok ? read.value.script.commands : []) {
       if (command.verb === 'run' && command.until.type === 'duration') time += command.until.span;
+      if ('span' in command) time += command.span;
       if (time > studyLimits.hours * hour) return tooMuch(command.place, command.text, 'hours');
     }
   }

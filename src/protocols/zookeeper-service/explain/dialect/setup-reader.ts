@@ -2,6 +2,7 @@ import { milliseconds, type ProcessId, processId } from '../../../../engine/kern
 import type { Read } from '../../../../engine/kernel/read-result';
 import { slice } from '../../../../engine/kernel/vector';
 import type { Setup } from '../../../../engine/kernel/world';
+import { withUnits } from '../../../../engine/text/bare-times';
 import {
   checkKeys,
   elements,
@@ -202,7 +203,8 @@ function timeoutIn(field: Field): number {
   const span =
     field.value === undefined
       ? null
-      : (spanIn(String(field.value), timeouts) ?? refuse(field, `zookeeper.scenario.timeout ${timeouts.to / 1000}ms`));
+      : (spanIn(withUnits(String(field.value)), timeouts) ??
+        refuse(field, `zookeeper.scenario.timeout ${timeouts.to / 1000}ms`));
   return span === null ? clientDefaults.timeout : Math.round(span / 1000);
 }
 
