@@ -43,6 +43,20 @@ test('an embed shows the client only if its address asks for it', async ({ page 
 test.describe('on a phone', () => {
   test.use(upright);
 
+  test('taps alone give a stale read from ZooKeeper, and choose another server', async ({ page }) => {
+    await openPage(page);
+    await toEnd(page);
+    await tapInSight(page.getByTestId('act-read'));
+    await tapInSight(page.getByTestId('next-question').filter({ hasText: 'misses a write' }));
+    await toEnd(page);
+    await expect(page.getByTestId('tag')).toHaveText('stale');
+    await tapInSight(page.getByTestId('client-server'));
+    await tapInSight(page.getByTestId('menu').getByRole('button', { name: 'S2' }));
+    await tapInSight(page.getByTestId('act-read'));
+    await expect(page.getByTestId('client-server')).toHaveAccessibleName(/sends to S2/);
+    await expect(page.getByTestId('tag')).toHaveCount(0);
+  });
+
   test('a tap lists the older receipts, and Write stays while a view is open', async ({ page }) => {
     await openPage(page);
     await toEnd(page);

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { createTranslator } from '../../src/engine/i18n/translator';
 import { toArray } from '../../src/engine/kernel/vector';
+import { resizedCluster } from '../../src/engine/runs/resized-cluster';
 import { currentTrace } from '../../src/engine/runs/selectors';
 import { lastReceipts } from '../../src/engine/story/receipts';
 import { suggestion } from '../../src/state/page/suggestion';
@@ -88,6 +89,25 @@ describe('a read of ZooKeeper', () => {
     player.getState().toEnd();
     expect(lastReceipt(player.getState()).fate).toEqual({ type: 'stale' });
     expect(reasons(player.getState())).toContain('ZooKeeper allows this stale read');
+  });
+});
+
+it('keeps the network with another way to read, and that way with another network', () => {
+  const player = clusterOf('protocol: raft; timing: {loss: 1%}');
+  const setupAfter = (change) => {
+    const { entry, open } = player.getState();
+    open(resizedCluster({ entry, setup: currentTrace(player.getState()).setup }, change));
+    return currentTrace(player.getState()).setup;
+  };
+  expect(setupAfter({ chosen: 'follower' })).toMatchObject({
+    timing: { loss: 0.01 },
+    config: { reads: 'follower', checkQuorum: false },
+  });
+  expect(setupAfter({ chosen: 'lease' }).config).toMatchObject({ reads: 'lease', checkQuorum: true });
+  expect(setupAfter({ network: { preset: 'continent' } }).config).toMatchObject({
+    reads: 'lease',
+    checkQuorum: true,
+    heartbeat: 150,
   });
 });
 

@@ -10,7 +10,7 @@ const raft = 'protocol: raft; servers: 3';
 const traceOf = (setup: string, commands = '') => currentTrace(clusterOf(setup, commands).getState());
 const actsOf = (setup: string, commands: string) => toArray(traceOf(setup, commands).interventions);
 
-describe.each(['servers: 5', raft, 'protocol: paxos', 'protocol: 2PC', 'protocol: saga'])('with %s', (setup) => {
+describe.each(['servers: 5', raft, 'protocol: multi-paxos', 'protocol: 2PC', 'protocol: saga'])('with %s', (setup) => {
   it.each([
     ['latency all 12ms', { latency: [12_000, 12_000] }, 'Every message now takes 12 ms.'],
     ['loss all 0.5%', { loss: 0.005 }, 'Every link now loses 0.5% of its packets.'],

@@ -63,7 +63,9 @@ const damages = fc.tuple(...[cuts, shifts, prefixes, merges].map((damage) => fc.
 
 describe.each(incidents)('the logs of $name', ({ truth, texts }) => {
   it('get no new leader and no new cause when they are cut, shifted, prefixed or merged', async () => {
-    const allowed = [...leadersIn(truth), ...findingsIn(truth)];
+    // A fragment can show that the heartbeats of a stalled leader were late, and lack the timeouts of the others.
+    const late = truth.findings.filter(({ kind }) => kind === 'silent').map(({ id }) => `late-heartbeats ${id}`);
+    const allowed = [...leadersIn(truth), ...findingsIn(truth), ...late];
     const property = fc.asyncProperty(damages, async (steps) => {
       const answer = await read(steps.reduce((damaged, step) => step(damaged), texts));
       const json = answer.ok ? jsonOf(answer.report) : { leaders: [], findings: [] };
@@ -71,7 +73,7 @@ describe.each(incidents)('the logs of $name', ({ truth, texts }) => {
       const findings = json.findings.filter(
         ({ kind, id }) =>
           !['no-quorum', 'no-call-back'].includes(kind) &&
-          (id !== null || !truth.findings.some((each) => each.kind === kind)),
+          (id !== null || !truth.findings.some((each) => each.kind === (kind === 'late-heartbeats' ? 'silent' : kind))),
       );
       expect([...leadersIn(json), ...findingsIn({ findings })].filter((each) => !allowed.includes(each))).toEqual([]);
     });

@@ -11,6 +11,18 @@ export interface Sizing<P extends ProtocolTypes> {
   readonly times: TimeSettings<P>;
   readonly nonVoters?: NonVoters<P>;
   readonly switches?: readonly VariantSwitch<P>[];
+  readonly choice?: ConfigChoice<P>;
+}
+
+/** A setting of `config` with several values. `resized` must take it over. */
+export interface ConfigChoice<P extends ProtocolTypes> {
+  readonly key: string;
+  /** The text of a value has the id `LABEL.VALUE`. */
+  readonly labelId: string;
+  readonly values: readonly string[];
+  /** For a value that is safe only with a switch, the key of that switch. */
+  readonly needs: Readonly<Record<string, string>>;
+  valueIn(setup: Setup<P>): string;
 }
 
 export interface NonVoters<P extends ProtocolTypes> {

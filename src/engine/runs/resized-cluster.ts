@@ -18,6 +18,8 @@ export interface ClusterChange {
   readonly nonVoters?: number;
   /** The key of a switch to turn on or off. */
   readonly toggled?: string;
+  /** A value of the protocol's choice. */
+  readonly chosen?: string;
   readonly network?: NetworkChange;
 }
 
@@ -38,9 +40,11 @@ export function resizedCluster(cluster: Cluster, change: ClusterChange): Scenari
   const size = old && { of: old.of, count: change.count ?? clampSize(old.count) };
   const network = changedNetwork(cluster, change.network);
   const { timing, config: times } = networkFields(entry, network);
-  const { nonVoters, switches = [] } = sizing;
+  const { nonVoters, switches = [], choice } = sizing;
+  const chosen = choice && change.chosen !== undefined && { [choice.key]: change.chosen };
+  const needed = choice?.needs[change.chosen ?? ''];
   const turnedOn = switches
-    .filter(({ key, isOn }) => isOn(setup) !== (key === change.toggled))
+    .filter(({ key, isOn }) => key === needed || isOn(setup) !== (key === change.toggled))
     .filter(({ excludesNonVoters }) => !(excludesNonVoters && change.nonVoters));
   const extra = turnedOn.some(({ excludesNonVoters }) => excludesNonVoters)
     ? 0
@@ -48,7 +52,12 @@ export function resizedCluster(cluster: Cluster, change: ClusterChange): Scenari
   const others = nonVoters && extra > 0 ? { of: nonVoters.of, count: extra } : null;
   const { fields, joiners = [], request } = sizing.resized(dialect.writeSetup(setup));
   const { config: kept, ...roles } = fields;
-  const config = { ...kept, ...times, ...Object.fromEntries(turnedOn.map(({ key, value }) => [key, value])) };
+  const config = {
+    ...kept,
+    ...chosen,
+    ...times,
+    ...Object.fromEntries(turnedOn.map(({ key, value }) => [key, value])),
+  };
   const acts = [...joiners.map((name) => `start ${name}`), request];
   const source: ScenarioSource = {
     id: resizedId,

@@ -55,7 +55,7 @@ function SizingRows({ close }: { close(): void }): JSX.Element | null {
   const sizing = usePlayer(({ entry }) => entry.sizing);
   const { kind } = useStoryMeasures();
   if (sizing?.sizeOf === undefined) return null;
-  const { nonVoters, switches } = sizing;
+  const { nonVoters, switches, choice } = sizing;
   const start = (change: ClusterChange): void => void open(page, { kind: 'cluster', change });
   const choose = (change: ClusterChange): void => {
     if (kind === 'phone') close();
@@ -91,6 +91,21 @@ function SizingRows({ close }: { close(): void }): JSX.Element | null {
             >
               <i aria-hidden="true">{isOn(setup) && '✓'}</i>
               {t(labelId)}
+            </button>
+          ))}
+        </Row>
+      )}
+      {choice && (
+        <Row label={t(choice.labelId)} className="segments is-column">
+          {choice.values.map((value) => (
+            <button
+              key={value}
+              type="button"
+              aria-pressed={value === choice.valueIn(setup)}
+              data-testid={`${choice.key}-${value}`}
+              onClick={() => value !== choice.valueIn(setup) && choose({ chosen: value })}
+            >
+              {t(`${choice.labelId}.${value}`)}
             </button>
           ))}
         </Row>

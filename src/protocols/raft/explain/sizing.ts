@@ -1,6 +1,7 @@
 import type { Sizing } from '../../../engine/contract/sizing';
 import { pickFields } from '../../shared/pick-fields';
 import type { Raft } from '../model/state';
+import { waysToRead } from './dialect/setup-reader';
 import { times } from './times';
 
 export const sizing: Sizing<Raft> = {
@@ -10,6 +11,13 @@ export const sizing: Sizing<Raft> = {
     { key: 'preVote', value: 'on', labelId: 'raft.switch.preVote', isOn: ({ config }) => config.preVote },
     { key: 'checkQuorum', value: 'on', labelId: 'raft.switch.checkQuorum', isOn: ({ config }) => config.checkQuorum },
   ],
+  choice: {
+    key: 'reads',
+    labelId: 'raft.form.reads',
+    values: waysToRead,
+    needs: { lease: 'checkQuorum' },
+    valueIn: ({ config }) => config.reads,
+  },
   resized: ({ config }) => ({
     fields: { config: pickFields(config, ['reads', 'backOff']) },
     request: 'leader set x 1',
