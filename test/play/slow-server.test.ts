@@ -49,9 +49,10 @@ describe('Move far away', () => {
     expect(timingResets(worldAtPlayhead(getState()))).toEqual([]);
   });
 
-  it('does not say that of a write that has waited', () => {
-    const { getState } = clusterOf('servers: 5');
-    for (const id of [1, 2, 3]) getState().act(moveActs(worldAtPlayhead(getState()), id).acts);
+  it.each(['servers: 5', 'protocol: raft'])('does not say that of a write that has waited: %s', (setup) => {
+    const { getState } = clusterOf(setup);
+    const followers = [1, 2, 3, 4].filter((id) => id !== nextServer(getState())).slice(0, 3);
+    for (const id of followers) getState().act(moveActs(worldAtPlayhead(getState()), id).acts);
     expect(toldAfter(getState, () => pressButton(getState(), 'write')).join()).not.toContain('nearer');
   });
 });

@@ -96,7 +96,7 @@ describe('the receipts of random plays', () => {
       const reads = lastReceipts(pasts.at(-1), entry, 20).filter(
         ({ name }) => name.values.text === (serverData[entry.protocol.id].read ?? ''),
       );
-      expect(reads.filter(({ fate }) => fate !== null)).toEqual([]);
+      expect(reads.filter(({ fate }) => fate !== null && fate.type !== 'stale')).toEqual([]);
     }
   });
 

@@ -82,7 +82,7 @@ describe('a time', () => {
     ['zookeeper', 'tickTime', '2500us', 'scenario.millisecondsIn 2..600000'],
     ['zookeeper', 'tickTime', '2 秒', 'scenario.millisecondsIn 2..600000'],
     ['zookeeper', 'syncLimit', '10s', 'scenario.ticksIn 1..10000'],
-    ['raft', 'electionTimeout', '1..2s', 'scenario.range 60s'],
+    ['raft', 'electionTimeout', '1..2s', 'scenario.bothUnits'],
     ['raft', 'electionTimeout', '60001', 'scenario.range 60s'],
     ['raft', 'electionTimeout', '50..100', 'raft.scenario.timeout 50'],
     ['multi-paxos', 'patience', '99ms', 'scenario.millisecondsIn 100..600000'],

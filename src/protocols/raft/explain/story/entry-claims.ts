@@ -10,7 +10,7 @@ import { majority } from '../../../shared/quorum';
 import { about } from '../../../shared/story';
 import { unawaitedFar } from '../../../shared/timing-claim';
 import { isWrite } from '../../model/commands';
-import { agreeAt, entryAt, hasEntry, type Log, lastIndex, newestMembership, termAt } from '../../model/log';
+import { agreeAt, entryAt, type Log, lastIndex, newestMembership, termAt } from '../../model/log';
 import { everyone, votersOf } from '../../model/members';
 import type { Raft, RaftRequest, RaftResult } from '../../model/state';
 import { contextOf, leaderOf, membersOf, type Server, stableOf, stateOf } from '../cluster';
@@ -91,7 +91,7 @@ export function commitClaim({ past, step, world, actor }: Event, index: number):
     world.processes.some((each) => isUp(each) && membersOf(world, each.id).outgoing.length > 0);
   // A leader that has given up its vote does not count its own disk.
   const isOthers = voters.length === 1 && !voters.includes(actor);
-  const far = unawaitedFar(world, voters, ({ disk }) => hasEntry(disk.stable.log, { index, term: entryTerm }));
+  const far = unawaitedFar(world, voters, ({ disk }) => agreeAt(disk.stable.log, log, index));
   const because = hasSnapshot
     ? say('because.snapshotTaken', { name: nameIn(world, actor) })
     : unlessOff(world, isJoint ? 'committedJoint' : isOthers ? 'committedByOther' : 'committed', {

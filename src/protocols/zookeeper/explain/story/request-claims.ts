@@ -74,7 +74,8 @@ export function answerClaim(
   };
   const newer = { ...values, ...resultOf(request, newest, reply.result) };
   const hasMissed = isStale(world, asked);
-  const because = isKey && isEarly ? early : say(`because.${hasMissed ? 'staleRead' : id}`, newer);
+  const reason = !hasMissed ? id : id === 'oldData' ? 'staleData' : 'staleRead';
+  const because = isKey && isEarly ? early : say(`because.${reason}`, newer);
   const [old, now] = [own, leader].map((knows) => lastWriteTo(request.path, knows));
   const terms =
     id === 'oldData' && request.type === 'getData' && old !== undefined && now !== undefined && newest.error === null
