@@ -67,7 +67,7 @@ test('the menu of a process works with the keyboard, and the space bar only play
   await expect(more).toBeFocused();
 
   await page.keyboard.press('Enter');
-  await expect(menu(page).locator('button, input, select')).toHaveCount(5);
+  await expect(menu(page).locator('button, input, select')).toHaveCount(6);
   await page.keyboard.type('cc');
   await expect(act(page, 'links')).toBeFocused();
   await page.keyboard.press('Enter');

@@ -3,7 +3,8 @@ import type { ProtocolEntry } from '../../engine/contract/entry';
 import type { Tally } from '../../engine/contract/story';
 import { useWords } from '../../engine/i18n/use-words';
 import type { Instant } from '../../engine/kernel/ids';
-import { at } from '../../engine/kernel/vector';
+import { timingResets } from '../../engine/kernel/timing-changes';
+import { at, toArray } from '../../engine/kernel/vector';
 import { hasCutLink } from '../../engine/kernel/world';
 import type { AnyTrace, AnyWorld } from '../../engine/runs/any-trace';
 import { runUpTo, worldOf } from '../../engine/runs/selectors';
@@ -59,6 +60,9 @@ const layout = layoutOf({ box: { width: pageSizes.projector.width }, kind: 'proj
 const { stage: projector, boxes, fonts } = layout;
 /** Half of a dashed border is outside its card. */
 const border = 2;
+/** The sign of a slow disk hangs below its card. An animation needs the same size at every instant. */
+const markRoom = ({ interventions }: AnyTrace): number =>
+  toArray(interventions).some(({ act }) => act.type === 'slowDisk') ? 17 : 0;
 /** The picture has no caption, and keeps a part of its line as an edge. */
 const claimTop = boxes.claim.top - 24;
 /** From the baseline of a text to the part below it. */
@@ -103,9 +107,10 @@ export function PrintedStage({
     measures === projector &&
     cause === null &&
     [sky.wires, large, crowd, heartbeats, slots].flat().length === 0 &&
-    !hasCutLink(world);
+    !hasCutLink(world) &&
+    timingResets(world).every(({ type }) => type === 'slowDisk');
   const top = isLow ? row.top - 2 * sizes.pad - banner.height : skyTop - 6;
-  const bottom = row.bottom + (hasClient ? printedClientSize.height : hasClaim ? foot : border);
+  const bottom = row.bottom + (hasClient ? printedClientSize.height : hasClaim ? foot : border + markRoom(trace));
   // Beside a tally, the client stands at the right end.
   const clientLeft = hasClaim ? width - margin - printedClientSize.width : (width - printedClientSize.width) / 2;
   return (

@@ -26,7 +26,7 @@ export function LinkMarks({ sky }: { readonly sky: Sky }): JSX.Element {
     const box = from === null ? undefined : row.boxes[from];
     if (from === null || box === undefined) {
       const text = words('story.stage.allLinks', { label });
-      const at = { x: measures.margin + widthOf(text, font) / 2, y: measures.sky.top + font };
+      const at = { x: measures.width - measures.margin - widthOf(text, font) / 2, y: measures.sky.top + font };
       return <Sign text={text} at={at} font={font} />;
     }
     if (to === null) {

@@ -20,7 +20,9 @@ function worldAfter(commands: string, servers = 3): AnyWorld {
 
 function itemsIn(world: AnyWorld): readonly MenuItem[] {
   const [one, two] = world.processes as readonly [Process<ProtocolTypes>, Process<ProtocolTypes>];
-  const ofProcess = [lifeItems, diskItems, plainDiskItems, clockItems].flatMap((itemsOf) => itemsOf(one, world, entry.story));
+  const ofProcess = [lifeItems, diskItems, plainDiskItems, clockItems].flatMap((itemsOf) =>
+    itemsOf(one, world, entry.story),
+  );
   return [...ofProcess, ...timerItems(one, (name) => name), ...linkItems(world, one, two), ...peerItems(world, one)];
 }
 const idsOf = (items: readonly MenuItem[]): readonly string[] => items.map(({ id }) => id);
