@@ -24,7 +24,7 @@ describe.each(['servers: 5', raft, 'protocol: multi-paxos', 'protocol: 2PC', 'pr
   });
 });
 
-it.each(['pause leader for 2s', 'pause leader 2s', 'pause leader 2 seconds', 'pause leader for 2000'])(
+it.each(['pause leader for 2s', 'pause leader 2s', 'pause leader 2 seconds'])(
   '“%s” resumes the server that has led, although another leads by then',
   (command) => {
     const acts = actsOf(raft, command);
@@ -33,10 +33,7 @@ it.each(['pause leader for 2s', 'pause leader 2s', 'pause leader 2 seconds', 'pa
   },
 );
 
-it('reads a bare number as milliseconds', () => {
-  const commands =
-    'latency all 3..9#; run 50#; run until time 900#; timer leader heartbeat in 7#; leader set x 1; delay leader -> by 4#';
-  expect(actsOf(raft, commands.replaceAll('#', ''))).toEqual(actsOf(raft, commands.replaceAll('#', 'ms')));
+it('reads a bare number in the front matter as milliseconds', () => {
   expect(traceOf('timing: {latency: 2..4, disk: 3}').setup.timing).toEqual({
     latency: [2000, 4000],
     disk: [3000, 3000],
@@ -48,6 +45,7 @@ it.each([
   ['latency S1 S2 1s .. 2', 'a unit at both ends'],
   ['latency all 5 hours', 'a range of durations'],
   ['pause S1 2', 'a duration with its unit'],
+  ['pause S1 for 2', 'a duration such as'],
   ['pause S1 for', 'a duration such as'],
 ])('refuses “%s”, and says what to write', (line, expected) => {
   const { getState } = clusterOf(raft);

@@ -220,12 +220,12 @@ describe('ensemble run', () => {
   });
 
   it('exits with 2 for a scenario with mistakes, and lists them all', async () => {
-    const path = file('wrong.txt', '---\nservers: 3\n---\ncrash S4\n\nrun 5h\n');
+    const path = file('wrong.txt', '---\nservers: 3\n---\ncrash S4\n\nrun 5\n');
     const { status, output, errors } = await ensemble(['run', path, '--format', 'facts']);
     expect([status, output]).toEqual([2, '']);
     const lines = errors.trimEnd().split('\n');
     expect(lines[0]).toBe(`${path}:4:7: found "S4", expected the name of a process: S1, S2, S3, leader, follower`);
-    expect(lines[1]).toContain(`${path}:6:5: found "5h", expected a duration`);
+    expect(lines[1]).toContain(`${path}:6:5: found "5", expected a duration`);
     expect(lines).toHaveLength(2);
   });
 

@@ -40,7 +40,7 @@ describe('a wrong command', () => {
     ['drop PROPOSAL S9 -> S1', '1:15 S9 -> scenario.process'],
     ['delay PROPOSAL S1 -> S2', '1:24  -> scenario.word'],
     ['delay PROPOSAL S1 -> S2 by', '1:27  -> scenario.delay'],
-    ['delay PROPOSAL S1 -> S2 by 5h', '1:28 5h -> scenario.delay'],
+    ['delay PROPOSAL S1 -> S2 by 5', '1:28 5 -> scenario.delay'],
     ['delay PROPOSAL by 0ms', '1:19 0ms -> scenario.delay'],
     ['slow S1', '1:8  -> scenario.factor'],
     ['slow S1 10', '1:9 10 -> scenario.factor'],
@@ -53,7 +53,7 @@ describe('a wrong command', () => {
     ['latency S1 S2 5ms..1ms', '1:15 5ms..1ms -> scenario.range'],
     ['skew S1 fast', '1:9 fast -> scenario.factor'],
     ['run', '1:4  -> scenario.goal'],
-    ['run 5h', '1:5 5h -> scenario.goal'],
+    ['run 5', '1:5 5 -> scenario.goal'],
     ['run leaderElectd', '1:5 leaderElectd -> scenario.goal'],
     ['run settled now', '1:13 now -> scenario.endOfLine'],
     ['run until', '1:10  -> scenario.condition'],
@@ -115,9 +115,9 @@ describe('a wrong command', () => {
   ])('%s', (line, problem) => expect(problemsOf(line)).toEqual([problem]));
 
   it('is reported together with all others, in the order of the file', () => {
-    expect(problemsOf('crash S1\nbogus\n\n# fine\nrun 5h\n')).toEqual([
+    expect(problemsOf('crash S1\nbogus\n\n# fine\nrun 5\n')).toEqual([
       '2:1 bogus -> scenario.verb',
-      '5:5 5h -> scenario.goal',
+      '5:5 5 -> scenario.goal',
     ]);
   });
 

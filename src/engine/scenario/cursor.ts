@@ -1,4 +1,3 @@
-import { lacksOneUnit, withUnits } from '../text/bare-times';
 import { properQuantity } from './quantities';
 import type { Token } from './tokens';
 
@@ -73,22 +72,6 @@ export function takeQuantityIfAny<T>(cursor: Cursor, read: (text: string) => T |
 
 export const takeQuantity = <T>(cursor: Cursor, read: (text: string) => T | null, expected: string): T | null =>
   takeQuantityIfAny(cursor, read) ?? cursor.fail(expected);
-
-/** Reads a duration or a range if one comes next. A number without a unit must end the line: `5 hours` is not 5 ms. */
-export function takeSpanIfAny<T>(cursor: Cursor, read: (text: string) => T | null): T | null {
-  const rest = cursor.rest();
-  const whole = rest.some(({ isQuoted }) => isQuoted) ? null : read(withUnits(restAsQuantity(cursor)));
-  if (whole === null) return takeQuantityIfAny(cursor, read);
-  cursor.skip(rest.length);
-  return whole;
-}
-
-export const takeSpan = <T>(cursor: Cursor, read: (text: string) => T | null, expected: string): T | null =>
-  lacksOneUnit(restAsQuantity(cursor))
-    ? cursor.fail('scenario.bothUnits')
-    : (takeSpanIfAny(cursor, read) ?? cursor.fail(expected));
-
-const restAsQuantity = (cursor: Cursor): string => properQuantity(cursor.rest().map(({ text }) => text));
 
 /** Fails unless the line ends here. */
 export function takeEnd(cursor: Cursor): true | null {

@@ -4,13 +4,14 @@ import { runLimits } from '../kernel/limits';
 import { ownValue } from '../kernel/own-value';
 import type { ProtocolTypes } from '../kernel/protocol';
 import { currentRevision } from '../kernel/revision';
-import type { Setup } from '../kernel/world';
+import type { Range, Setup } from '../kernel/world';
+import { lacksOneUnit } from '../text/bare-times';
 import { readShare } from '../text/share';
 import { type Command, type CommandBody, type LifeVerb, lifeVerbs, type Texts, type Who } from './command';
 import type { Condition } from './condition';
-import { type Cursor, cursorOver, takeAs, takeEnd, takeQuantity, takeSpan, takeSpanIfAny, takeWord } from './cursor';
+import { type Cursor, cursorOver, takeAs, takeEnd, takeQuantity, takeQuantityIfAny, takeWord } from './cursor';
 import type { Diagnostic, Place } from './problem';
-import { longestSpan, readDuration, readFactor, readRange, writeDuration } from './quantities';
+import { longestSpan, properQuantity, readDuration, readFactor, readRange, writeDuration } from './quantities';
 import { milestoneNamed, takeCondition, takeMilestone } from './read-condition';
 import { takeExpected } from './read-expectation';
 import { takePattern } from './read-pattern';
@@ -172,7 +173,7 @@ function takeAfter<P extends ProtocolTypes>(reader: Reader<P>, cursor: Cursor, v
     }
     case 'latency': {
       const between = takeLinks(cursor, names);
-      const range = between && takeSpan(cursor, readRange, `scenario.range ${writeDuration(longestSpan)}`);
+      const range = between && takeRange(cursor);
       return between && range && { verb, between, range };
     }
     case 'skew': {
@@ -209,14 +210,21 @@ function takeLife<P extends ProtocolTypes>(cursor: Cursor, names: Names, word: s
   return voters && { verb, who, voters };
 }
 
-/** Without `for`, the duration needs a unit, because the 2 of `pause S1 2` can be meant as a process. */
+/** Without `for`, the 2 of `pause S1 2` can be meant as a process. */
 function takePause<P extends ProtocolTypes>(cursor: Cursor, names: Names): CommandBody<P> | null {
   const who = takeEach(cursor, names, /^(?:for$|\d)/);
   if (who === null || cursor.peek() === null) return who && { verb: 'pause', who };
-  const span = takeWord(cursor, 'for')
-    ? takeSpan(cursor, readDuration, 'scenario.span')
-    : takeQuantity(cursor, readDuration, 'scenario.processOrSpan');
+  const span = takeQuantity(cursor, readDuration, takeWord(cursor, 'for') ? 'scenario.span' : 'scenario.processOrSpan');
   return span === null ? null : { verb: 'pause', who, span };
+}
+
+function takeRange(cursor: Cursor): Range | null {
+  const isUnclear = lacksOneUnit(properQuantity(cursor.rest().map(({ text }) => text)));
+  return takeQuantity(
+    cursor,
+    readRange,
+    isUnclear ? 'scenario.bothUnits' : `scenario.range ${writeDuration(longestSpan)}`,
+  );
 }
 
 const takeFactor = (cursor: Cursor): number | null =>
@@ -273,7 +281,7 @@ function takeDelay<P extends ProtocolTypes>(cursor: Cursor, names: Names): Comma
   const pattern = takePattern(cursor, names, ['by']);
   if (pattern === null) return null;
   if (!takeWord(cursor, 'by')) return cursor.fail('scenario.word by');
-  const by = takeSpan(cursor, (text) => readDuration(text) || null, 'scenario.delay');
+  const by = takeQuantity(cursor, (text) => readDuration(text) || null, 'scenario.delay');
   return by && { verb: 'delay', pattern, by };
 }
 
@@ -283,7 +291,7 @@ function takeTimer<P extends ProtocolTypes>(cursor: Cursor, names: Names): Comma
   const text = who && takeAs(cursor, (word) => word || null, 'scenario.timerName');
   if (who === null || text === null) return null;
   if (!takeWord(cursor, 'in')) return cursor.fail('scenario.word in');
-  const after = takeSpan(cursor, readDuration, 'scenario.span');
+  const after = takeQuantity(cursor, readDuration, 'scenario.span');
   return after === null ? null : { verb: 'timer', who, timer: { column, text }, after };
 }
 
@@ -310,7 +318,7 @@ function takeSlow<P extends ProtocolTypes>(cursor: Cursor, names: Names): Comman
 }
 
 function takeRun<P extends ProtocolTypes>(reader: Reader<P>, cursor: Cursor): CommandBody<P> | null {
-  const span = takeSpanIfAny(cursor, readDuration);
+  const span = takeQuantityIfAny(cursor, readDuration);
   if (span !== null) return { verb: 'run', until: { type: 'duration', span } };
   const condition = takeWord(cursor, 'until') ? takeCondition(reader, cursor) : takeShortGoal(reader, cursor);
   return condition && { verb: 'run', until: { type: 'condition', condition } };

@@ -2,7 +2,7 @@ import { instant } from '../kernel/ids';
 import type { ProtocolTypes } from '../kernel/protocol';
 import type { Who } from './command';
 import { type Condition, type EventKind, eventKinds } from './condition';
-import { type Cursor, takeAs, takeSpan, takeWord } from './cursor';
+import { type Cursor, takeAs, takeQuantity, takeWord } from './cursor';
 import { readDuration } from './quantities';
 import type { Reader } from './read-command';
 import { takeExpected } from './read-expectation';
@@ -52,7 +52,7 @@ function startingMilestone<P extends ProtocolTypes>(reader: Reader<P>, cursor: C
 }
 
 function takeTime<P extends ProtocolTypes>(cursor: Cursor): Condition<P> | null {
-  const at = takeSpan(cursor, readDuration, 'scenario.span');
+  const at = takeQuantity(cursor, readDuration, 'scenario.span');
   return at === null ? null : { type: 'time', at: instant(at) };
 }
 
