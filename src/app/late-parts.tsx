@@ -1,4 +1,5 @@
 import { type ComponentType, type JSX, useEffect } from 'react';
+import { loadKeyTexts } from '../engine/i18n/load-key-texts';
 import { loadExportTexts, loadRowTexts } from '../engine/i18n/load-texts';
 import type { Registry } from '../engine/runs/registry';
 import type { Workshop } from '../state/page/compare/second-run';
@@ -40,7 +41,7 @@ export const BranchesDialog = late(
 );
 export const Builder = late(builderOfAll, MissingDialog);
 export const ExportDialog = late(exporting, MissingDialog);
-export const KeysSheet = late(async () => (await import('../ui/keys-sheet/keys-sheet')).KeysSheet, MissingDialog);
+export const KeysSheet = late(keyList, MissingDialog);
 export const PartitionDialog = late(
   async () => (await import('../ui/actions/menu/partition-dialog')).PartitionDialog,
   MissingDialog,
@@ -136,6 +137,14 @@ async function exporting(page: PageStore) {
   ]);
   const ports = sharePorts(page);
   return () => <ExportDialog ports={ports} />;
+}
+
+async function keyList(page: PageStore) {
+  const [{ KeysSheet }] = await Promise.all([
+    import('../ui/keys-sheet/keys-sheet'),
+    loadKeyTexts(page.getState().language),
+  ]);
+  return KeysSheet;
 }
 
 async function sharing(page: PageStore) {

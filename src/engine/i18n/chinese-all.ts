@@ -4,6 +4,8 @@ import type { Catalogue } from './translator';
 import cli from './zh-CN/cli.json' with { type: 'json' };
 import crashPoints from './zh-CN/crash-points.json' with { type: 'json' };
 import exportTexts from './zh-CN/export.json' with { type: 'json' };
+import keys from './zh-CN/keys.json' with { type: 'json' };
+import network from './zh-CN/network.json' with { type: 'json' };
 import notation from './zh-CN/notation.json' with { type: 'json' };
 import rows from './zh-CN/rows.json' with { type: 'json' };
 import votes from './zh-CN/votes.json' with { type: 'json' };
@@ -17,5 +19,7 @@ export const catalogue: Catalogue = {
   rows,
   votes,
   notation,
+  keys,
+  network,
   cli,
 };

@@ -14,13 +14,11 @@ import history from './zh-CN/history.json' with { type: 'json' };
 import importTexts from './zh-CN/import.json' with { type: 'json' };
 import inspector from './zh-CN/inspector.json' with { type: 'json' };
 import invariants from './zh-CN/invariants.json' with { type: 'json' };
-import keys from './zh-CN/keys.json' with { type: 'json' };
 import lecture from './zh-CN/lecture.json' with { type: 'json' };
 import lockStep from './zh-CN/lock-step.json' with { type: 'json' };
 import logs from './zh-CN/logs.json' with { type: 'json' };
 import menu from './zh-CN/menu.json' with { type: 'json' };
 import messages from './zh-CN/messages.json' with { type: 'json' };
-import network from './zh-CN/network.json' with { type: 'json' };
 import ownRule from './zh-CN/own-rule.json' with { type: 'json' };
 import presenter from './zh-CN/presenter.json' with { type: 'json' };
 import share from './zh-CN/share.json' with { type: 'json' };
@@ -50,11 +48,9 @@ export const chineseLater: Catalogue = {
   import: importTexts,
   inspector,
   'lock-step': lockStep,
-  keys,
   logs,
   menu,
   messages,
-  network,
   'own-rule': ownRule,
   presenter,
   study,

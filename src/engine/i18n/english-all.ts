@@ -1,6 +1,8 @@
 import cli from './en/cli.json' with { type: 'json' };
 import crashPoints from './en/crash-points.json' with { type: 'json' };
 import exportTexts from './en/export.json' with { type: 'json' };
+import keys from './en/keys.json' with { type: 'json' };
+import network from './en/network.json' with { type: 'json' };
 import notation from './en/notation.json' with { type: 'json' };
 import rows from './en/rows.json' with { type: 'json' };
 import votes from './en/votes.json' with { type: 'json' };
@@ -17,5 +19,7 @@ export const catalogue: Catalogue = {
   rows,
   votes,
   notation,
+  keys,
+  network,
   cli,
 };

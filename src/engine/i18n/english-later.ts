@@ -13,13 +13,11 @@ import history from './en/history.json' with { type: 'json' };
 import importTexts from './en/import.json' with { type: 'json' };
 import inspector from './en/inspector.json' with { type: 'json' };
 import invariants from './en/invariants.json' with { type: 'json' };
-import keys from './en/keys.json' with { type: 'json' };
 import lecture from './en/lecture.json' with { type: 'json' };
 import lockStep from './en/lock-step.json' with { type: 'json' };
 import logs from './en/logs.json' with { type: 'json' };
 import menu from './en/menu.json' with { type: 'json' };
 import messages from './en/messages.json' with { type: 'json' };
-import network from './en/network.json' with { type: 'json' };
 import ownRule from './en/own-rule.json' with { type: 'json' };
 import presenter from './en/presenter.json' with { type: 'json' };
 import share from './en/share.json' with { type: 'json' };
@@ -50,11 +48,9 @@ export const englishLater: Catalogue = {
   import: importTexts,
   inspector,
   'lock-step': lockStep,
-  keys,
   logs,
   menu,
   messages,
-  network,
   'own-rule': ownRule,
   presenter,
   study,

@@ -1,5 +1,6 @@
 import type { ComponentType } from 'react';
 import type { ProtocolEntry } from '../../engine/contract/entry';
+import { loadNetworkTexts } from '../../engine/i18n/load-network-texts';
 import { type ViewName, viewNames } from '../../engine/story/view-facts';
 import type { PlayerState } from '../../state/player/contract';
 import { type LatePart, late } from '../late/late';
@@ -92,7 +93,13 @@ export const views: Readonly<Record<ViewName, View>> = {
     loadAnswerFigure: async () => (await import('../views/inside/inside-figure')).insideFigure,
   },
   network: {
-    Picture: late(async () => (await import('../views/network/network-view')).NetworkView),
+    Picture: late(async (page) => {
+      const [part] = await Promise.all([
+        import('../views/network/network-view'),
+        loadNetworkTexts(page.getState().language),
+      ]);
+      return part.NetworkView;
+    }),
     figureRoom: { width: 1100, height: 400 },
     isOffered: (entry) => isSimulated(entry) && entry.sizing !== undefined,
     // A slider for each setting, the latency and the disks, and below them the ruler and a sentence.

@@ -1,5 +1,5 @@
 import type { JSX } from 'react';
-import { loadTexts } from '../../../engine/i18n/load-texts';
+import { loadNetworkTexts } from '../../../engine/i18n/load-network-texts';
 import { useWords } from '../../../engine/i18n/use-words';
 import { networkOf } from '../../../engine/runs/network';
 import { writeShare } from '../../../engine/text/share';
@@ -8,7 +8,7 @@ import { rulerOf, ticksOf } from './ruler';
 import { inMs, isTooShort, nameOf, type Slider, slidersOf, timeText, valueText } from './sliders';
 
 export async function loadPrinted({ language }: PrintRequest): Promise<PrintedView> {
-  await loadTexts(language);
+  await loadNetworkTexts(language);
   return PrintedNetwork;
 }
 
