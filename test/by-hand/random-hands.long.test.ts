@@ -3,12 +3,12 @@ import { describe, expect, it } from 'vitest';
 import { entries } from '../../src/cli/entries';
 import { shippedScenarios } from '../../src/cli/shipped';
 import { laneOf, waitingMessages } from '../../src/engine/kernel/by-hand';
+import { diceOf } from '../../src/engine/kernel/dice';
 import { inFlight } from '../../src/engine/kernel/intervene';
 import { arrivalIn, extend, intervene, replay, rewind, runTo } from '../../src/engine/kernel/run';
 import { last, toArray } from '../../src/engine/kernel/vector';
 import { isRunning, processOf } from '../../src/engine/kernel/world';
 import { perform } from '../../src/engine/scenario/play';
-import { diceOf } from '../../src/protocols/shared/test/dice';
 import { scriptOf } from '../../src/protocols/shared/test/script';
 
 const scripts = shippedScenarios().map(({ path }) => scriptOf(readFileSync(path, 'utf8'), entries));

@@ -1,8 +1,8 @@
 import type { Act } from '../../../engine/kernel/act';
+import { type Dice, diceOf } from '../../../engine/kernel/dice';
 import { begin } from '../../../engine/kernel/run';
 import type { Trace } from '../../../engine/kernel/trace';
 import { drawFault, run, tryAct } from '../../shared/test/chaos';
-import { type Dice, diceOf } from '../../shared/test/dice';
 import { dialect } from '../explain/commit/dialect';
 import { paxosCommit } from '../model/commit/protocol';
 import type { PaxosCommit } from '../model/commit/state';

@@ -1,9 +1,9 @@
 import type { Act } from '../../../engine/kernel/act';
+import { type Dice, diceOf } from '../../../engine/kernel/dice';
 import { begin } from '../../../engine/kernel/run';
 import type { Trace } from '../../../engine/kernel/trace';
 import { isRunning, type Setup } from '../../../engine/kernel/world';
 import { drawFault, run, tryAct } from '../../shared/test/chaos';
-import { type Dice, diceOf } from '../../shared/test/dice';
 import { readSetup } from '../explain/multi/setup';
 import { multiPaxos } from '../model/multi/protocol';
 import type { MultiPaxos } from '../model/multi/state';

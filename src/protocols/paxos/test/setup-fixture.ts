@@ -1,10 +1,10 @@
 import type { Act } from '../../../engine/kernel/act';
+import { type Dice, diceOf } from '../../../engine/kernel/dice';
 import { milliseconds, processId } from '../../../engine/kernel/ids';
 import { begin } from '../../../engine/kernel/run';
 import type { Trace } from '../../../engine/kernel/trace';
 import type { Setup } from '../../../engine/kernel/world';
 import { drawFault, run, tryAct } from '../../shared/test/chaos';
-import { type Dice, diceOf } from '../../shared/test/dice';
 import { paxos } from '../model/protocol';
 import type { Paxos, PaxosConfig } from '../model/state';
 

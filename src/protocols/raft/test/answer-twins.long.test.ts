@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { booted } from '../../../engine/contract/answers';
+import { type Dice, diceOf } from '../../../engine/kernel/dice';
 import { begin } from '../../../engine/kernel/run';
 import { withActs } from '../../shared/steer';
 import { majoritiesOf } from '../../shared/test/answers';
-import { type Dice, diceOf } from '../../shared/test/dice';
 import { answers } from '../explain/answers';
 import { raft } from '../model/protocol';
 import { checkedVerdict, setupWithLogs } from './origin-fixture';

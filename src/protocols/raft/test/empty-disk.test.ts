@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { seedsOf } from '../../../../test/share';
+import { diceOf } from '../../../engine/kernel/dice';
 import { mend, run, tryAct } from '../../shared/test/chaos';
-import { diceOf } from '../../shared/test/dice';
 import { played } from './played';
 import { begun, disturbed } from './properties/chaos';
 

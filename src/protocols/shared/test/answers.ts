@@ -1,7 +1,7 @@
 import { booted } from '../../../engine/contract/answers';
+import { diceOf } from '../../../engine/kernel/dice';
 import { rewind } from '../../../engine/kernel/run';
 import { toArray } from '../../../engine/kernel/vector';
-import { diceOf } from './dice';
 
 /** A run, cut at random steps. */
 export function momentsOf(trace, count: number) {

@@ -1,10 +1,10 @@
 import type { Act } from '../../../engine/kernel/act';
+import type { Dice } from '../../../engine/kernel/dice';
 import { duration, instant, type ProcessId } from '../../../engine/kernel/ids';
 import { inFlight } from '../../../engine/kernel/intervene';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
 import { advanceTo, intervene } from '../../../engine/kernel/run';
 import type { Trace } from '../../../engine/kernel/trace';
-import type { Dice } from './dice';
 
 /** Goes on for a number of milliseconds. */
 export const run = <P extends ProtocolTypes>(trace: Trace<P>, span: number): Trace<P> =>

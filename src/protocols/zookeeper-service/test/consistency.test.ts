@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type Dice, diceOf } from '../../shared/test/dice';
+import { type Dice, diceOf } from '../../../engine/kernel/dice';
 import {
   type History,
   type Operation,

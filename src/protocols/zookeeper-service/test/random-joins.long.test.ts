@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { seedsOf } from '../../../../test/share';
+import { type Dice, diceOf } from '../../../engine/kernel/dice';
 import { actorOf, begin, eventName, intervene, runTo } from '../../../engine/kernel/run';
 import { toArray } from '../../../engine/kernel/vector';
 import type { AnyTrace } from '../../../engine/runs/any-trace';
@@ -8,7 +9,6 @@ import { currentTrace } from '../../../engine/runs/selectors';
 import { endOf, lastStep } from '../../../engine/runs/timeline';
 import { withClient } from '../../../engine/runs/with-client';
 import { tell } from '../../../engine/story/telling';
-import { type Dice, diceOf } from '../../shared/test/dice';
 import { zookeeperEntry } from '../../zookeeper/entries';
 import { drawActs } from '../../zookeeper/test/properties/possible-acts';
 import { serviceEntry } from '../entries';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { explained, numbered } from '../../../../test/explained';
+import { type Dice, diceOf } from '../../../engine/kernel/dice';
 import { majoritiesOf } from '../../shared/test/answers';
-import { type Dice, diceOf } from '../../shared/test/dice';
 
 interface Server {
   readonly name: string;

@@ -1,5 +1,6 @@
 import type { Act } from '../../../../engine/kernel/act';
 import type { InFlight } from '../../../../engine/kernel/agenda';
+import { type Dice, diceOf } from '../../../../engine/kernel/dice';
 import { instant, type ProcessId } from '../../../../engine/kernel/ids';
 import { inFlight } from '../../../../engine/kernel/intervene';
 import type { Protocol } from '../../../../engine/kernel/protocol';
@@ -8,7 +9,6 @@ import type { Step, Trace } from '../../../../engine/kernel/trace';
 import { last } from '../../../../engine/kernel/vector';
 import type { Process } from '../../../../engine/kernel/world';
 import { run, tryAct } from '../../../shared/test/chaos';
-import { type Dice, diceOf } from '../../../shared/test/dice';
 import { coordinatorId } from '../../explain/dialect/setup-reader';
 import { threePhaseCommit, twoPhaseCommit } from '../../model/protocol';
 import type { AtomicCommit, Variant } from '../../model/state';

@@ -1,5 +1,5 @@
+import type { Dice } from '../../../../engine/kernel/dice';
 import type { Setup } from '../../../../engine/kernel/world';
-import type { Dice } from '../../../shared/test/dice';
 import { threePhaseDialect, twoPhaseDialect } from '../../explain/dialect/dialect';
 import type { AtomicCommit, Variant } from '../../model/state';
 import { threePhaseVariants, twoPhaseVariants } from '../../model/variants';

@@ -1,6 +1,6 @@
 import { seedsOf } from '../../../../../test/share';
+import { type Dice, diceOf } from '../../../../engine/kernel/dice';
 import { mend, run, tryAct, withOneWayCuts } from '../../../shared/test/chaos';
-import { type Dice, diceOf } from '../../../shared/test/dice';
 import { type CommitTrace, chaos } from '../properties/chaos';
 import { allVariants } from '../properties/setups';
 

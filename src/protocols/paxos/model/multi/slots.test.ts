@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { diceOf } from '../../../shared/test/dice';
+import { diceOf } from '../../../../engine/kernel/dice';
 import { noSlots, type Vote, votesFrom, withVote } from './slots';
 
 it('finds the first open slot as a search from the beginning does', () => {

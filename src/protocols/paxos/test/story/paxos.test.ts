@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { seedsOf } from '../../../../../test/share';
+import type { Dice } from '../../../../engine/kernel/dice';
 import type { Setup } from '../../../../engine/kernel/world';
-import type { Dice } from '../../../shared/test/dice';
 import { saidIn } from '../../../shared/test/said';
 import { claimKinds } from '../../explain/story/kinds';
 import { story } from '../../explain/story/story';

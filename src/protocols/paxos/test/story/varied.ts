@@ -1,10 +1,10 @@
+import { type Dice, diceOf } from '../../../../engine/kernel/dice';
 import type { ProtocolTypes } from '../../../../engine/kernel/protocol';
 import { advanceTo, begin } from '../../../../engine/kernel/run';
 import type { Trace } from '../../../../engine/kernel/trace';
 import { toArray } from '../../../../engine/kernel/vector';
 import type { Setup } from '../../../../engine/kernel/world';
 import { run, tryAct, withOneWayCuts } from '../../../shared/test/chaos';
-import { type Dice, diceOf } from '../../../shared/test/dice';
 
 type Prepare<P extends ProtocolTypes> = (dice: Dice, setup: Setup<P>) => Setup<P>;
 

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
 import { seedsOf } from '../../../../../test/share';
 import { judgeEnd } from '../../../../engine/contract/answers';
+import { diceOf } from '../../../../engine/kernel/dice';
 import { milliseconds } from '../../../../engine/kernel/ids';
 import { begin } from '../../../../engine/kernel/run';
 import { isRunning, processOf } from '../../../../engine/kernel/world';
 import { momentsOf } from '../../../shared/test/answers';
 import { drawFault, run, tryAct } from '../../../shared/test/chaos';
-import { diceOf } from '../../../shared/test/dice';
 import { answers } from '../../explain/answers';
 import { chancesIn } from '../../explain/answers/chances';
 import { showElection } from '../../explain/answers/show-election';

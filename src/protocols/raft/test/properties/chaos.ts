@@ -1,4 +1,5 @@
 import type { Act } from '../../../../engine/kernel/act';
+import { type Dice, diceOf } from '../../../../engine/kernel/dice';
 import { milliseconds, type ProcessId } from '../../../../engine/kernel/ids';
 import type { Protocol } from '../../../../engine/kernel/protocol';
 import { begin } from '../../../../engine/kernel/run';
@@ -6,7 +7,6 @@ import type { Trace } from '../../../../engine/kernel/trace';
 import { toArray } from '../../../../engine/kernel/vector';
 import { isRunning } from '../../../../engine/kernel/world';
 import { drawFault, run, tryAct, without } from '../../../shared/test/chaos';
-import { type Dice, diceOf } from '../../../shared/test/dice';
 import { membersIn } from '../../model/log';
 import { type Change, isJoint } from '../../model/members';
 import { raft } from '../../model/protocol';

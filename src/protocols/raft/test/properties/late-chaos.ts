@@ -1,10 +1,10 @@
 import type { Act } from '../../../../engine/kernel/act';
+import { type Dice, diceOf } from '../../../../engine/kernel/dice';
 import { duration, milliseconds, type ProcessId } from '../../../../engine/kernel/ids';
 import { inFlight } from '../../../../engine/kernel/intervene';
 import type { Protocol } from '../../../../engine/kernel/protocol';
 import { begin } from '../../../../engine/kernel/run';
 import { run, tryAct, without } from '../../../shared/test/chaos';
-import { type Dice, diceOf } from '../../../shared/test/dice';
 import { leaderOf } from '../../explain/cluster';
 import type { Raft, RaftRequest } from '../../model/state';
 import { setupOf } from '../setup-fixture';

@@ -1,6 +1,6 @@
+import { type Dice, diceOf } from '../../../../engine/kernel/dice';
 import { begin } from '../../../../engine/kernel/run';
 import { mend, run, tryAct, withOneWayCuts } from '../../../shared/test/chaos';
-import { type Dice, diceOf } from '../../../shared/test/dice';
 import { append } from '../../model/log';
 import { safetyRules } from '../../model/rules';
 import { begun, disturbed, type RaftTrace } from '../properties/chaos';

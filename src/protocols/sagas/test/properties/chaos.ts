@@ -1,7 +1,7 @@
+import { diceOf } from '../../../../engine/kernel/dice';
 import { begin } from '../../../../engine/kernel/run';
 import type { Trace } from '../../../../engine/kernel/trace';
 import { drawFault, mend, run, tryAct } from '../../../shared/test/chaos';
-import { diceOf } from '../../../shared/test/dice';
 import { readSetup } from '../../explain/setup';
 import { protocols } from '../../model/protocol';
 import { orderService, type Pattern, type Shop, services } from '../../model/state';

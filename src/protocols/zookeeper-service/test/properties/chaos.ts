@@ -1,7 +1,7 @@
+import { type Dice, diceOf } from '../../../../engine/kernel/dice';
 import { begin, runTo } from '../../../../engine/kernel/run';
 import type { Trace } from '../../../../engine/kernel/trace';
 import { run, tryAct } from '../../../shared/test/chaos';
-import { type Dice, diceOf } from '../../../shared/test/dice';
 import { service } from '../../model/protocol';
 import type { ServiceSafetyRule } from '../../model/rules';
 import type { Service } from '../../model/state';

@@ -1,8 +1,8 @@
 import type { Act } from '../../../../engine/kernel/act';
+import type { Dice } from '../../../../engine/kernel/dice';
 import { duration, type ProcessId } from '../../../../engine/kernel/ids';
 import { inFlight } from '../../../../engine/kernel/intervene';
 import { isRunning, type Process, type World } from '../../../../engine/kernel/world';
-import type { Dice } from '../../../shared/test/dice';
 import { hasEnded } from '../../model/client/state';
 import { fourLetterWords } from '../../model/server/four-letter-words';
 import { clientOf, clientsIn, serverCount, serverOf } from '../../model/servers-only';

@@ -1,5 +1,5 @@
+import type { Dice } from '../../../../engine/kernel/dice';
 import type { Setup } from '../../../../engine/kernel/world';
-import type { Dice } from '../../../shared/test/dice';
 import { dialect } from '../../explain/dialect/dialect';
 import type { Service } from '../../model/state';
 

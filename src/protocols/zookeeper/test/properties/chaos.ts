@@ -1,11 +1,11 @@
 import type { Act, Intervention } from '../../../../engine/kernel/act';
+import { type Dice, diceOf } from '../../../../engine/kernel/dice';
 import { type Instant, instant, type ProcessId } from '../../../../engine/kernel/ids';
 import type { Protocol, ProtocolTypes } from '../../../../engine/kernel/protocol';
 import { actorOf, advanceTo, begin, eventName, extend, intervene } from '../../../../engine/kernel/run';
 import type { Step, Trace } from '../../../../engine/kernel/trace';
 import { at } from '../../../../engine/kernel/vector';
 import { isRunning, type Setup } from '../../../../engine/kernel/world';
-import { type Dice, diceOf } from '../../../shared/test/dice';
 import { placeOf, type Server } from '../../explain/ensemble';
 import type { ServerEvent } from '../../model/guards';
 import type { SafetyRule } from '../../model/rules';

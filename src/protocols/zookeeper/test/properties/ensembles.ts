@@ -1,7 +1,7 @@
+import type { Dice } from '../../../../engine/kernel/dice';
 import { duration, type ProcessId, processId } from '../../../../engine/kernel/ids';
 import { vectorOf } from '../../../../engine/kernel/vector';
 import type { Setup, Timing } from '../../../../engine/kernel/world';
-import type { Dice } from '../../../shared/test/dice';
 import { emptyStable } from '../../model/data/database';
 import type { Transaction } from '../../model/messages';
 import { isQuorum } from '../../model/quorum-verifier';

@@ -1,9 +1,9 @@
 import type { Act } from '../../../../engine/kernel/act';
 import { entries } from '../../../../engine/kernel/agenda';
+import type { Dice } from '../../../../engine/kernel/dice';
 import { duration, type ProcessId } from '../../../../engine/kernel/ids';
 import { inFlight } from '../../../../engine/kernel/intervene';
 import type { World } from '../../../../engine/kernel/world';
-import type { Dice } from '../../../shared/test/dice';
 import { placeOf, type Server } from '../../explain/ensemble';
 import type { ZooKeeper, ZooKeeperConfig, ZooKeeperRequest } from '../../model/state';
 import { drawQuorum } from './ensembles';

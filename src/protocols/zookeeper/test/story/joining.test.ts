@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { performanceOf } from '../../../../../test/scenarios/entry';
+import { diceOf } from '../../../../engine/kernel/dice';
 import { processId } from '../../../../engine/kernel/ids';
-import { diceOf } from '../../../shared/test/dice';
 import { placeOf } from '../../explain/ensemble';
 import { story } from '../../explain/story/story';
 import { serverIn } from '../run-fixture';

@@ -1,9 +1,9 @@
 import type { Act } from '../../../../engine/kernel/act';
+import { type Dice, diceOf } from '../../../../engine/kernel/dice';
 import { instant } from '../../../../engine/kernel/ids';
 import { begin, extend } from '../../../../engine/kernel/run';
 import type { Setup } from '../../../../engine/kernel/world';
 import { withOneWayCuts } from '../../../shared/test/chaos';
-import { type Dice, diceOf } from '../../../shared/test/dice';
 import { zookeeper } from '../../model/protocol';
 import { safetyRules } from '../../model/rules';
 import type { ZooKeeper } from '../../model/state';

@@ -1,6 +1,6 @@
-import { advance, between, seeded, uniform } from '../../../engine/kernel/random';
+import { advance, between, seeded, uniform } from './random';
 
-/** A seeded random generator for test cases. */
+/** A seeded random generator for what happens outside a cluster, such as the faults of an experiment or a test. */
 export interface Dice {
   /** A whole number from `low` to `high`, both included. */
   readonly number: (low: number, high: number) => number;
