@@ -16,7 +16,7 @@ const playerState = within('state/player', 'contract position');
 /** A folder imports only from those before it. That includes types and `import()`, but not tests and fixtures. */
 export const order = [
   ...engine(
-    'kernel contract text i18n scenario histories story messages runs trace-formats checker findings exam sharing questions lessons',
+    'kernel contract text i18n scenario histories story messages runs trace-formats checker findings exam sharing questions experiments lessons',
   ),
   ...playerFolders,
   ...within('state', 'player page'),
@@ -32,7 +32,11 @@ export const order = [
 
 /** What the stores are built on. Whoever may import a store may import these too. */
 const belowPlayer = engine('kernel scenario story messages runs i18n');
-const belowPage = [...belowPlayer, ...engine('histories checker findings exam questions lessons'), 'state/player'];
+const belowPage = [
+  ...belowPlayer,
+  ...engine('histories checker findings exam questions experiments lessons'),
+  'state/player',
+];
 const viewLibraries = ['react', 'react-dom', 'zustand', 'd3-*'];
 const belowFeatureUi = ['engine', 'state', 'ui', 'features', ...viewLibraries];
 const belowModel = ['engine/kernel', 'protocols/shared'];
@@ -80,9 +84,10 @@ const table: Readonly<Record<string, readonly string[]>> = {
     'valibot',
   ],
   'engine/questions': [...engine('kernel scenario story messages runs sharing trace-formats'), 'valibot'],
+  'engine/experiments': engine('kernel scenario story runs'),
   // A saved run is one of the things that can carry code.
   'engine/lessons/carrier': engine('sharing lessons'),
-  'engine/lessons': [...belowPlayer, ...engine('histories questions')],
+  'engine/lessons': [...belowPlayer, ...engine('histories questions experiments')],
   // The build reads the shipped lessons, so the page needs no parser for them.
   'engine/lessons/read-lesson': engine('kernel scenario questions'),
   'engine/lessons/read-stop': [...engine('scenario questions'), 'mdast'],

@@ -3,6 +3,7 @@ import { chineseLater } from './chinese-later';
 import type { Catalogue } from './translator';
 import cli from './zh-CN/cli.json' with { type: 'json' };
 import crashPoints from './zh-CN/crash-points.json' with { type: 'json' };
+import experiments from './zh-CN/experiments.json' with { type: 'json' };
 import exportTexts from './zh-CN/export.json' with { type: 'json' };
 import keys from './zh-CN/keys.json' with { type: 'json' };
 import network from './zh-CN/network.json' with { type: 'json' };
@@ -21,5 +22,6 @@ export const catalogue: Catalogue = {
   notation,
   keys,
   network,
+  experiments,
   cli,
 };

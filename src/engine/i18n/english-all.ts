@@ -1,5 +1,6 @@
 import cli from './en/cli.json' with { type: 'json' };
 import crashPoints from './en/crash-points.json' with { type: 'json' };
+import experiments from './en/experiments.json' with { type: 'json' };
 import exportTexts from './en/export.json' with { type: 'json' };
 import keys from './en/keys.json' with { type: 'json' };
 import network from './en/network.json' with { type: 'json' };
@@ -21,5 +22,6 @@ export const catalogue: Catalogue = {
   notation,
   keys,
   network,
+  experiments,
   cli,
 };

@@ -1,0 +1,109 @@
+import type { ProtocolEntry } from '../contract/entry';
+import { assert } from '../kernel/assert';
+import { currentRevision } from '../kernel/revision';
+import type { Work } from '../runs/crash-points/work';
+import { asRead, frontMatterText } from '../runs/front-matter-text';
+import type { Parts } from '../scenario/parts';
+import type { ChartData, ChartDot } from './chart-data';
+import { type ChartSpec, type Checked, chartLimits, type ExperimentId, refusal, variantIn } from './chart-spec';
+import { distance } from './distance';
+import { type Experiment, type Measured, type Row, type RowResult, say } from './experiment';
+import { moment } from './moment';
+import { outage } from './outage';
+import { raftTimeouts } from './raft-timeouts';
+import { randomFaults } from './random-faults';
+
+export const experiments: Readonly<Record<ExperimentId, Experiment>> = {
+  'raft-timeouts': raftTimeouts,
+  outage,
+  distance,
+  moment,
+  'random-faults': randomFaults,
+};
+
+/** The runs that a chart needs. */
+export interface Plan {
+  readonly spec: ChartSpec;
+  readonly rows: readonly { readonly row: Row; readonly seeds: readonly number[] }[];
+}
+
+interface PlanOptions {
+  /** The command has the rows of all variants. */
+  readonly hasEveryVariant?: boolean;
+  /** The same number for each row, instead of its default. */
+  readonly runs?: number | undefined;
+}
+
+/** Checks a spec. `entries` must have the protocols that its experiment names. */
+export function* planChart(
+  spec: ChartSpec,
+  entries: readonly ProtocolEntry[],
+  { hasEveryVariant = false, runs }: PlanOptions = {},
+): Work<Checked<Plan>> {
+  if (spec.setup !== null && spec.id !== 'outage') return refusal('setup', { id: spec.id });
+  if (spec.added.length > chartLimits.addedRows) return refusal('tooManyRows', { most: chartLimits.addedRows });
+  const all = experiments[spec.id].rows(spec, entries);
+  if (!all.ok) return all;
+  const ids = all.value.map(({ id }) => id);
+  const unknown = spec.added.find((id) => !ids.includes(id));
+  if (unknown !== undefined) return refusal('row', { id: spec.id, found: unknown, ids: ids.join(', ') });
+  const rows = all.value.filter(({ variant }) => hasEveryVariant || variant === null || variant === variantIn(spec));
+  for (const row of rows) {
+    const problem = row.check ? yield* row.check() : null;
+    if (problem !== null) return { ok: false, problem };
+  }
+  const seedsOf = (row: Row): readonly number[] =>
+    Array.from({ length: runs ?? row.runs * 2 ** spec.doublings }, (_, i) => (spec.seed + i) % (chartLimits.seed + 1));
+  return { ok: true, value: { spec, rows: rows.map((row) => ({ row, seeds: seedsOf(row) })) } };
+}
+
+/**
+ * What has been measured, by row and seed. The caller can keep it for another plan with the same experiment and setup,
+ * such as one with more runs.
+ */
+export type Measurements = Map<string, Measured>;
+
+const keyOf = (row: Row, seed: number): string => `${row.id} ${seed}`;
+
+/** Adds the missing runs to `known`, and calls `onRun` after each. All rows fill at the same pace. */
+export function* runChart({ rows }: Plan, known: Measurements, onRun?: () => void): Work<void> {
+  const queue = rows
+    .flatMap(({ row, seeds }) => seeds.map((seed, i) => ({ row, seed, turn: (i + 0.5) / seeds.length })))
+    .toSorted((a, b) => a.turn - b.turn);
+  for (const { row, seed } of queue) {
+    if (known.has(keyOf(row, seed))) continue;
+    const { recording: _, ...measured } = yield* row.trial(seed);
+    known.set(keyOf(row, seed), measured);
+    onRun?.();
+    yield;
+  }
+}
+
+export const resultsOf = ({ rows }: Plan, known: Measurements): readonly RowResult[] =>
+  rows.map(({ row, seeds }) => ({ row, runs: seeds.flatMap((seed) => known.get(keyOf(row, seed)) ?? []) }));
+
+/** The chart of a plan with one variant, as far as it is known. */
+export function chartOf(plan: Plan, known: Measurements): ChartData {
+  const results = resultsOf(plan, known);
+  const done = results.reduce((sum, { runs }) => sum + runs.length, 0);
+  const total = plan.rows.reduce((sum, { seeds }) => sum + seeds.length, 0);
+  const drawing = experiments[plan.spec.id].draw(results, plan.spec);
+  const question = say(`${plan.spec.id}.question`);
+  return { ...drawing, question, headline: done === total ? drawing.headline : null, done, total };
+}
+
+/** The scenario behind a dot. It opens at `act`, or else at the act of the run's first dot. */
+export function* scenarioOf(
+  plan: Plan,
+  dot: Pick<ChartDot, 'row' | 'seed'> & Partial<Pick<ChartDot, 'act'>>,
+  title: string | Readonly<Record<string, string>>,
+): Work<Parts> {
+  const row = plan.rows.find((each) => each.row.id === dot.row)?.row;
+  assert(row !== undefined, 'the plan has the row of its dot');
+  const { recording, dots } = yield* row.trial(dot.seed);
+  const opens = dot.act ?? dots[0]?.act ?? 0;
+  const fields = asRead({ title, revision: currentRevision, ...(opens > 0 && { opens }), ...recording.fields });
+  return { fields, firstLine: 1, lines: recording.lines };
+}
+
+export const scenarioFile = ({ fields, lines }: Parts): string => `${frontMatterText(fields)}${lines.join('\n')}\n`;
