@@ -218,14 +218,10 @@ function takePause<P extends ProtocolTypes>(cursor: Cursor, names: Names): Comma
   return span === null ? null : { verb: 'pause', who, span };
 }
 
-function takeRange(cursor: Cursor): Range | null {
-  const isUnclear = lacksOneUnit(properQuantity(cursor.rest().map(({ text }) => text)));
-  return takeQuantity(
-    cursor,
-    readRange,
-    isUnclear ? 'scenario.bothUnits' : `scenario.range ${writeDuration(longestSpan)}`,
-  );
-}
+const takeRange = (cursor: Cursor): Range | null =>
+  lacksOneUnit(properQuantity(cursor.rest().map(({ text }) => text)))
+    ? cursor.fail('scenario.bothUnits')
+    : takeQuantity(cursor, readRange, `scenario.range ${writeDuration(longestSpan)}`);
 
 const takeFactor = (cursor: Cursor): number | null =>
   takeQuantity(cursor, readFactor, `scenario.factor ${runLimits.factor.from}x..${runLimits.factor.to}x`);
