@@ -2,7 +2,7 @@ import { type Claim, isWhatIf } from '../../../../engine/contract/story';
 import { instant, type ProcessId } from '../../../../engine/kernel/ids';
 import { advanceTo, worldAfter, worldAt } from '../../../../engine/kernel/run';
 import { last, toArray } from '../../../../engine/kernel/vector';
-import { isRunning, processOf } from '../../../../engine/kernel/world';
+import { isRunning, nameIn, processOf } from '../../../../engine/kernel/world';
 import { tryAct } from '../../../shared/test/chaos';
 import { coordinatorId } from '../../explain/dialect/setup-reader';
 import type { CommitMessage, Decision } from '../../model/messages';
@@ -17,6 +17,11 @@ import type { CommitTrace } from '../properties/chaos';
 export function isTrue(trace: CommitTrace, { says, about, next }: Claim): boolean {
   const [, protocol, kind = ''] = /^(atomic-commit\.story\.claim|story\.act)\.(.+)$/.exec(says.id) ?? [];
   const act = last(trace.interventions)?.act;
+  if (kind === 'latency.far') {
+    const { links, processes, setup } = trace.head.world;
+    const own = processes.findIndex(({ id }) => nameIn(trace, id) === says.values.name);
+    return links[own].every(({ latency }, i) => i === own || latency[0] > setup.timing.latency[1]);
+  }
   if (protocol === 'story.act') return act?.type === kind;
   const { values } = says;
   const subjects = about.flatMap((subject) => (subject.type === 'process' ? [processIn(trace, subject.id)] : []));
