@@ -20,7 +20,7 @@ function unitOf(name: keyof typeof pageSizes): string {
   return `max(${name === 'laptop' ? fit : '1px'}, ${fixedShare}px + ${1 - fixedShare} * ${fit})`;
 }
 
-const playParts: Parts = { ...stageParts, shortcuts: true, controls: 'buttons' };
+const playParts: Parts = { ...stageParts, shortcuts: true, hasRead: true, controls: 'buttons' };
 const onPhone = layoutOf({
   box: pageBox({ ...usualPhoneWindow, kind: 'phone' }),
   kind: 'upright',
