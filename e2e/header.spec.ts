@@ -84,7 +84,7 @@ test('the keyboard reaches the entries of each menu', async ({ page }) => {
   for (const [button, key, entry] of [
     ['open-runs', 'ArrowDown', 'choose-main-job'],
     ['open-cluster', 'End', 'edit-start'],
-    ['open-menu', 'k', 'open-key'],
+    ['open-menu', 'l', 'open-key'],
   ]) {
     await page.keyboard.press('Escape');
     await page.getByTestId(button).press('Enter');

@@ -41,7 +41,7 @@ describe('Move far away', () => {
     const { acts } = moveActs(worldAtPlayhead(getState()), follower);
     expect(toldAfter(getState, () => getState().act(acts))).toEqual([expect.stringMatching(/^S\d is now far away/)]);
     const told = toldAfter(getState, () => pressButton(getState(), 'write'));
-    expect(told.join('\n')).toContain(`S${follower} is far away and does not have it yet`);
+    expect(told.join('\n')).toContain(`S${follower} is far away. The nearer servers were enough`);
     const { at, outcome } = last(currentTrace(getState()).head.world.requests);
     expect(outcome.at - at).toBeLessThan(2 * acts[0].range[0] + worldAtPlayhead(getState()).setup.timing.disk[1]);
     expect(nextServer(getState())).toBe(leader);
