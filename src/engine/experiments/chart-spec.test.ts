@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { entries } from '../../cli/entries';
+import { finish } from '../messages/finish';
 import { defaultSpec, printSpec, readSpec } from './chart-spec';
-import { finish } from './experiment-fixture';
 import { timedLane } from './lanes';
 import { planChart } from './run-chart';
 
