@@ -61,6 +61,8 @@ async function carryOut(request: Request, terminal: Partial<Terminal>): Promise<
       return (await import('./check')).check(request, (line) =>
         (terminal.errors ?? process.stderr).write(`${printableLine(line)}\n`),
       );
+    case 'experiment':
+      return (await import('./experiment')).experiment(request);
     case 'serve':
       return (await import('./serve')).serve(request);
     case 'site':

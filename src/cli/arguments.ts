@@ -11,6 +11,7 @@ import {
   readMaximum,
 } from '../features/practice/model/gradebook-options';
 import { type CheckRequest, checkOptions, readCheck } from './check-arguments';
+import { type ExperimentRequest, experimentOptions, readExperiment } from './experiment-arguments';
 import { readServe, type ServeRequest, serveOptions } from './serve-arguments';
 
 export const formats = [
@@ -53,6 +54,7 @@ type Command =
   | ({ readonly type: 'explain' } & AboutFile)
   | ({ readonly type: 'rule'; readonly name: string | null; readonly file: string | null } & Omit<AboutFile, 'file'>)
   | CheckRequest
+  | ExperimentRequest
   | ServeRequest
   | { readonly type: 'site'; readonly folder: string; readonly language: LanguageTag }
   | { readonly type: 'pack'; readonly file: string; readonly language: LanguageTag }
@@ -100,6 +102,7 @@ const misuse = (id: string, found = '', command: Misuse['command'] = ''): Misuse
 
 const options = {
   ...checkOptions,
+  ...experimentOptions,
   ...serveOptions,
   seed: { type: 'string' },
   format: { type: 'string' },
@@ -131,8 +134,8 @@ export function readArguments(args: readonly string[]): Request {
     const wanted = Object.entries(options).find(([name]) => name === token.name)?.[1].type;
     const isComplete = wanted === 'string' ? token.value !== undefined : token.value === undefined;
     // In `--output --format csv`, the name of the file is missing.
-    const lacksFile = token.name === 'output' && /^(?:$|--)/.test(token.value ?? '');
-    if (wanted === undefined || !isComplete || lacksFile) return refused(misuse('badOption', token.rawName));
+    const lacksValue = ['output', 'setup', 'row', 'runs'].includes(token.name) && /^(?:$|--)/.test(token.value ?? '');
+    if (wanted === undefined || !isComplete || lacksValue) return refused(misuse('badOption', token.rawName));
   }
   if (named === undefined) return refused(misuse('badLanguage', String(values.language)));
   const output = values.output === undefined || values.output === '-' ? null : String(values.output);
@@ -148,6 +151,7 @@ const printing = [
   'run',
   'replay',
   'check',
+  'experiment',
   'console',
   'list',
   'lesson',
@@ -165,14 +169,28 @@ const commands = ['serve', 'site', ...printing];
 
 /** The commands that accept an option. Options that are not listed work with all commands. */
 const takers: Readonly<Record<string, readonly string[]>> = {
-  seed: ['run', 'ask'],
-  format: ['run', 'replay', 'check', 'ask', 'lesson', 'find', 'logs', 'history', 'explain', 'rule', 'grade'],
+  seed: ['run', 'ask', 'experiment'],
+  format: [
+    'run',
+    'replay',
+    'check',
+    'ask',
+    'lesson',
+    'find',
+    'logs',
+    'history',
+    'explain',
+    'rule',
+    'grade',
+    'experiment',
+  ],
   topic: ['ask'],
   count: ['ask'],
   maximum: ['grade'],
   steps: ['run', 'replay'],
   'every-step': ['run', 'replay'],
   ...Object.fromEntries(Object.keys(checkOptions).map((name) => [name, ['check']])),
+  ...Object.fromEntries(Object.keys(experimentOptions).map((name) => [name, ['experiment']])),
   ...Object.fromEntries(Object.keys(serveOptions).map((name) => [name, ['serve']])),
   output: printing,
 };
@@ -199,6 +217,10 @@ function readCommand(
   if (more[0] !== undefined) return misuse('extraArgument', more[0]);
   if (command === 'site') return file ? { type: 'site', folder: file, language } : misuse('noFolder');
   if (command === 'pack') return file && values.output ? { type: 'pack', file, language } : misuse('pack.usage');
+  if (command === 'experiment') {
+    const read = readExperiment(file, values, language);
+    return 'type' in read ? read : misuse(...read);
+  }
   if (command === 'ask') return readSheet(file ?? null, values, language);
   if (command === 'history' || command === 'explain') return readAboutFile(command, file, values, language);
   if (command === 'lesson') {

@@ -32,6 +32,7 @@ export function foreignJson(data: JsonValue): Refusal {
   if ('vars' in data && 'states' in data) return unreadable('foreign.ours', { what: 'itf' });
   const { format } = data;
   if (format === 'ensemble-facts') return unreadable('foreign.ours', { what: 'facts' });
+  if (format === 'ensemble-experiment') return unreadable('foreign.ours', { what: 'experiment' });
   return typeof format === 'string'
     ? unreadable('foreign.format', { found: format.slice(0, 60) })
     : unreadable('foreign.json');
