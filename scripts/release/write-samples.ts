@@ -16,6 +16,7 @@ import { makeChoiceScreens } from './make-choice-screens';
 import { makeCourse } from './make-course';
 import { makeCrashScreens } from './make-crash-screens';
 import { makeEmbeds } from './make-embeds';
+import { makeExperimentCalls } from './make-experiment-calls';
 import { makeFigureCalls } from './make-figures';
 import { makeGradebooks } from './make-gradebooks';
 import { homeworkFiles, makeHomework, makeReachedGoal } from './make-homework';
@@ -105,6 +106,7 @@ export async function writeSamples(folder: string, commit: string): Promise<void
     ...(await makeExerciseCalls(folder)),
     ...(await makeFigureCalls(folder)),
     ...(await makeUnfoldedCalls(folder)),
+    ...(await makeExperimentCalls(folder)),
     ...gradebookCalls,
   ]);
 }
