@@ -1,0 +1,59 @@
+import { useEffect, useMemo, useState } from 'react';
+import type { ProtocolEntry } from '../../engine/contract/entry';
+import type { ChartData } from '../../engine/experiments/chart-data';
+import { type ChartSpec, printSpec } from '../../engine/experiments/chart-spec';
+import { chartOf, type Plan, runChart } from '../../engine/experiments/run-chart';
+import type { Sentence } from '../../engine/kernel/sentence';
+import type { Work } from '../../engine/runs/crash-points/work';
+import { startInParts } from '../hooks/in-parts';
+import { knownPlan, measurementsFor, planOnce } from './chart-memory';
+
+export type ChartState =
+  | { readonly status: 'planning' }
+  | { readonly status: 'refused'; readonly problem: Sentence }
+  /** It is complete when `chart.done` equals `chart.total`. */
+  | { readonly status: 'drawn'; readonly chart: ChartData; readonly plan: Plan };
+
+const renderEveryMs = 150;
+
+/**
+ * Computes a chart in short parts, and renders as its dots come. Unmounting stops the work. `entries` come from `loadChart`,
+ * and nothing starts while they are null. Neither argument needs to keep its identity.
+ */
+export function useChart(spec: ChartSpec, entries: readonly ProtocolEntry[] | null): ChartState {
+  const key = printSpec(spec);
+  const isLoaded = entries !== null;
+  const [latest, setLatest] = useState<{ readonly key: string; readonly state: ChartState } | null>(null);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the key stands for the spec
+  const first = useMemo(() => stateOf(spec), [key]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the key stands for the spec, and for its entries
+  useEffect(() => {
+    if (entries === null) return;
+    const stop = startInParts(compute(spec, entries, () => setLatest({ key, state: stateOf(spec) })));
+    return () => {
+      stop();
+      setLatest(null);
+    };
+  }, [key, isLoaded]);
+  return latest?.key === key ? latest.state : first;
+}
+
+function stateOf(spec: ChartSpec): ChartState {
+  const plan = knownPlan(spec);
+  if (plan === undefined) return { status: 'planning' };
+  if (!plan.ok) return { status: 'refused', problem: plan.problem };
+  return { status: 'drawn', chart: chartOf(plan.value, measurementsFor(spec)), plan: plan.value };
+}
+
+function* compute(spec: ChartSpec, entries: readonly ProtocolEntry[], render: () => void): Work<void> {
+  const plan = yield* planOnce(spec, entries);
+  render();
+  if (!plan.ok) return;
+  let renderedAt = Number.NEGATIVE_INFINITY;
+  yield* runChart(plan.value, measurementsFor(spec), () => {
+    if (performance.now() - renderedAt < renderEveryMs) return;
+    renderedAt = performance.now();
+    render();
+  });
+  render();
+}
