@@ -6,13 +6,13 @@ import { networkOf } from '../runs/network';
 import type { Lane } from './chart-data';
 import { type ChartSpec, type Checked, type Fields, refusal, variantIn } from './chart-spec';
 import { commonTiming, type Drawing, type Experiment, type Row, say, type Trial } from './experiment';
+import { heartbeatKeys, ownRuns } from './has-outages';
 import { outageAxis, summariesOf, timedLane } from './lanes';
 import { isWritable, measureOutage } from './measure-outage';
-import { clusterFrom, heartbeatKeys, resizedSetup } from './own-setup';
+import { clusterFrom, resizedSetup } from './own-setup';
 import { type Recording, runFor, runUntil, startRecording, type Waited } from './recording';
 
 const limitMs = 30_000;
-export const ownRuns = 100;
 export const sizeLimits = { from: 3, to: 9 } as const;
 
 const verbs = { kill: 'crash', 'power-cut': 'die', 'cut-off': 'isolate', pause: 'pause' } as const;

@@ -4,14 +4,7 @@ import { asRead } from '../runs/front-matter-text';
 import { resizedCluster } from '../runs/resized-cluster';
 import { readParts } from '../scenario/script';
 import { type Checked, type Fields, refusal } from './chart-spec';
-
-/** The protocols that have a leader to kill, each with the setting that is the period of its heartbeats. */
-export const heartbeatKeys: Readonly<Record<string, string>> = { zookeeper: 'tickTime', raft: 'heartbeat' };
-
-/** A protocol that only adds clients to another has the servers of that one. */
-const serversOf = (entry: ProtocolEntry): ProtocolEntry => entry.replaced ?? entry;
-
-export const hasOutages = (entry: ProtocolEntry): boolean => serversOf(entry).protocol.id in heartbeatKeys;
+import { hasOutages, heartbeatKeys, serversOf } from './has-outages';
 
 /** The servers of a cluster as `ChartSpec.setup`. Each run gets its own seed, and all servers boot at its start. */
 export function setupOf({ entry, setup }: Cluster): Checked<Fields> {
