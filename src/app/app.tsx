@@ -75,6 +75,9 @@ function repeatClick(): void {
 
 function OpenDialog(): JSX.Element | null {
   const dialog = useDialogId();
+  const isChart = usePage(({ where }) => where.route.screen === 'experiment');
+  // A chart has its own dialog for these, because the run behind it is hidden.
+  if (isChart && (dialog === 'export' || dialog === 'share')) return null;
   switch (dialog) {
     case 'picker':
       return <FindPage />;

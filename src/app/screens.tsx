@@ -15,6 +15,7 @@ import { useReopenings } from './own-rule/guard-code';
 /** The component of each screen. It loads on demand, and gets the fields of its route. Play is in the first download. */
 const screens: { readonly [Name in Exclude<ScreenName, 'play'>]: LatePart<RouteTo<Name>> } = {
   table: screen(async (page) => (await import('./table')).tableOver(page)),
+  experiment: screen(async (page) => (await import('./experiments/experiment-screen')).experimentOver(page)),
   contents: inCourse<object>(async () => (await import('../features/course/ui/around/contents')).Contents),
   runs: inCourse(async () => (await import('../features/course/ui/around/every-run')).EveryRun),
   systems: inCourse(async () => (await import('../features/course/ui/around/background-page')).Systems),

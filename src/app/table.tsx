@@ -1,4 +1,5 @@
 import type { ComponentType } from 'react';
+import { loadExperimentTexts } from '../engine/i18n/load-experiment-texts';
 import { useWords } from '../engine/i18n/use-words';
 import type { PageStore } from '../state/page/contract';
 import type { RouteTo } from '../state/page/route';
@@ -10,7 +11,8 @@ import { loadProtocols } from './registry';
 
 /** The screen of the tables that compare many runs. */
 export async function tableOver(page: PageStore): Promise<ComponentType<RouteTo<'table'>>> {
-  const registry = await loadProtocols(page);
+  // The table of costs lists the experiments.
+  const [registry] = await Promise.all([loadProtocols(page), loadExperimentTexts(page.getState().language)]);
   const overviews = await loadOverviews(registry);
   return function Table(route) {
     const t = useWords();

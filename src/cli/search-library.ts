@@ -2,7 +2,14 @@ import { languages } from '../engine/i18n/languages';
 import { tool as logsTool } from '../features/real-logs/tool';
 import { crashPointTools } from '../features/search/model/crash-point-tools';
 import type { Library } from '../features/search/model/library';
-import { checkerTools, costsTool, editorTools, historyTool, ruleListTool } from '../features/search/model/tools';
+import {
+  checkerTools,
+  costsTool,
+  editorTools,
+  experimentTools,
+  historyTool,
+  ruleListTool,
+} from '../features/search/model/tools';
 import { packages } from '../protocols/packages';
 import { shippedLessons, shippedLibrary } from './lesson-files';
 import { loadEntries } from './load-entries';
@@ -35,6 +42,7 @@ export async function loadSearchLibrary(): Promise<Library> {
     lessons: shippedLessons(),
     hints,
     tools: [
+      ...experimentTools,
       ...(measured.length === 0 ? [] : [costsTool(measured)]),
       ...checkerTools(models, entries),
       ruleListTool,

@@ -145,7 +145,9 @@ const table: Readonly<Record<string, readonly string[]>> = {
   ...Object.fromEntries(
     order.filter((folder) => folder.startsWith('features/')).map((feature) => [`${feature}/ui`, belowFeatureUi]),
   ),
-  'features/search/model': engine('kernel scenario story/view-facts runs questions lessons findings i18n'),
+  'features/search/model': engine(
+    'kernel scenario story/view-facts runs questions experiments/chart-spec lessons findings i18n',
+  ),
   'features/check': ['engine', 'protocols', 'features/check'],
   // The worker finds the models of all protocols by their folders.
   'features/check/worker': ['engine', 'protocols/*/check', 'protocols/*/explain', 'features/check'],

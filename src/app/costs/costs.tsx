@@ -6,7 +6,6 @@ import { stepIndex } from '../../engine/kernel/ids';
 import { nameIn } from '../../engine/kernel/world';
 import type { Measured } from '../../engine/runs/counted-write';
 import { ownName } from '../../engine/story/own-name';
-import { costsId } from '../../features/search/model/tools';
 import { currentState } from '../../state/page/current-run';
 import { isStartByHand } from '../../state/page/open-and-play';
 import { showAlone } from '../../state/page/show-alone';
@@ -14,7 +13,7 @@ import { usePageStore } from '../../state/page/use-page';
 import { titlesOf } from '../../ui/builder/titles-of';
 import { Tabs } from '../../ui/controls';
 import { useMeasures } from '../../ui/layout/measures';
-import { Cover } from '../../ui/modal/cover';
+import { ExperimentFrame } from '../experiments/experiment-frame';
 import { countIn, type Size, sizes, useCounts } from './use-counts';
 import './costs.css';
 
@@ -59,11 +58,10 @@ export function Costs({ measured }: { readonly measured: readonly Measured[] }):
     .filter(({ rows }) => rows.length > 0);
 
   return (
-    <Cover
-      id={costsId}
-      label={t('costs.show')}
-      title={t('costs.show')}
-      choices={
+    <ExperimentFrame
+      current="costs"
+      headline={t('costs.lesson')}
+      tabs={
         <Tabs
           label={t('costs.size')}
           value={size}
@@ -72,9 +70,7 @@ export function Costs({ measured }: { readonly measured: readonly Measured[] }):
           choose={choose}
         />
       }
-      first="tbody button"
     >
-      <h1>{t('costs.lesson')}</h1>
       <table className="costs">
         <Heads isPhone={isPhone} />
         {blocks.map(({ writes, rows }) => (
@@ -108,7 +104,7 @@ export function Costs({ measured }: { readonly measured: readonly Measured[] }):
         ))}
       </table>
       <p className="costs-legend">{t('costs.legend')}</p>
-    </Cover>
+    </ExperimentFrame>
   );
 }
 

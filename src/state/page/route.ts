@@ -10,6 +10,8 @@ export type Route =
   | { readonly screen: 'play' }
   /** A comparison of many runs, such as the costs of a write. */
   | { readonly screen: 'table'; readonly id: string }
+  /** A chart of many runs. `words` is its printed spec, which only the screen reads. */
+  | { readonly screen: 'experiment'; readonly words: string }
   | { readonly screen: 'contents' }
   | { readonly screen: 'runs' }
   | { readonly screen: 'systems' }

@@ -7,6 +7,7 @@ import { addressOf, factsOf, routeAt, screenNames } from './routes';
 const inquiry = { protocol: 'raft', own: null, goal: null, rule: 'vote-on-disk' };
 const routes: Record<string, Route> = {
   '#table=costs': { screen: 'table', id: 'costs' },
+  '#experiment=outage&variant=raft': { screen: 'experiment', words: 'experiment=outage&variant=raft' },
   '#course': { screen: 'contents' },
   '#runs': { screen: 'runs' },
   '#systems': { screen: 'systems' },

@@ -101,6 +101,12 @@ const resumed = { screen: '#study', practice: '#practise', list: '#practise=list
 const routes: { readonly [Name in ScreenName]: ScreenFacts & Addressing<RouteTo<Name>> } = {
   play: { section: 'play', frame: 'run', titleId: null, backId: 'story.back', print: () => '', parse: () => null },
   table: { ...ofCover('table', 'play', 'costs.back'), ...withId('table') },
+  experiment: {
+    ...ofCover('experiment', 'play', 'costs.backToChart'),
+    print: ({ words }) => `#${words}`,
+    parse: ({ hash, key }) => (key === 'experiment' ? { words: hash.slice(1) } : null),
+    place: ({ words }) => words.replace(/&.*/, ''),
+  },
   contents: { ...ofCourse('contents'), ...plain('course') },
   runs: { ...ofCourse('runs'), ...plain('runs') },
   systems: { ...ofCourse('systems'), ...plain('systems') },

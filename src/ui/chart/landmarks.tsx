@@ -60,7 +60,7 @@ function LaneButtons({ placed: { lane, dots }, watched, choose, point }: LaneBut
 function moveFocus(event: KeyboardEvent<HTMLElement>): void {
   const lane = event.currentTarget;
   const buttons = [...lane.children];
-  const index = buttons.findIndex((button) => button === event.target);
+  const index = buttons.findIndex((button) => button.matches(':focus'));
   const other = { ArrowUp: lane.previousElementSibling, ArrowDown: lane.nextElementSibling }[event.key];
   const goal = other
     ? (other.children[index] ?? other.lastElementChild)

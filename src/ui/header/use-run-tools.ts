@@ -18,6 +18,7 @@ export function useRunTools({
   const isEditing = usePage(({ editing }) => editing !== null);
   const isWorkbench = usePage((state) => state.isWorkbench);
   const setWorkbench = usePage((state) => state.setWorkbench);
+  const navigate = useNavigate();
   const bandTools = useBandTools();
   const links = useStore(runLinks).filter(({ isInMenu }) => isInMenu || isPhone);
   const usual: readonly HeaderTool[] = [
@@ -38,6 +39,11 @@ export function useRunTools({
   const entries: readonly HeaderTool[] = [
     ...(isEditing ? usual : []),
     { id: 'open-share', label: t('story.share'), act: () => open('share') },
+    {
+      id: 'open-experiments',
+      label: t('app.screen.experiment'),
+      act: () => navigate({ screen: 'experiment', words: 'experiment=raft-timeouts' }),
+    },
     {
       id: 'workbench',
       label: t('story.workbench'),

@@ -66,7 +66,7 @@ export function Cover({ id, label, title, tools = [], choices, first, main, chil
     if (wasPlaying) currentState(page).play();
   };
   const close = (): void => element.current?.close();
-  const row = (
+  const row = (title || choices) && (
     <>
       {title && <strong className="cover-title header-name">{title}</strong>}
       {choices}
@@ -109,8 +109,8 @@ export function Cover({ id, label, title, tools = [], choices, first, main, chil
 function backIdOf({ back, route }: Whereabouts): string | null {
   const goal = back ?? sections.play;
   const isInHeader = Object.values(sections).some(({ screen }) => screen === goal.screen);
-  // A table has no tabs that lead away from it.
-  return isInHeader && route.screen !== 'table' ? null : factsOf(goal).backId;
+  // A table or a chart has no tabs that lead away from it.
+  return isInHeader && route.screen !== 'table' && route.screen !== 'experiment' ? null : factsOf(goal).backId;
 }
 
 /** A clicker chooses like the arrow keys. If there is nothing to choose, it returns to the story. */

@@ -4,6 +4,7 @@ export { animate } from './animation';
 export { openEasel } from './easel';
 export { figureOf } from './figure';
 export { figureFile } from './figure-file';
+export { fontText } from './font-text';
 export { rasterOf } from './raster';
 export { ruleHandout } from './rule-handout';
 export { stagePainter } from './stage-svg';

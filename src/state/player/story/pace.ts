@@ -1,4 +1,5 @@
 import { foundId } from '../../../engine/findings/found-id';
+import { dotId } from '../../../engine/runs/dot-id';
 import type { Registry, ScenarioSource } from '../../../engine/runs/registry';
 import { resizedId } from '../../../engine/runs/resized-id';
 import { isSameRun } from '../../../engine/runs/same-run';
@@ -14,13 +15,13 @@ export const playsQuickly = (state: PlayerState): boolean =>
 export const hasQuickPace = ({ isLive, isTalk, isWorkbench, scenario }: PlayerState): boolean =>
   isLive && !isTalk && !isWorkbench && !scenario.id.startsWith(foundId);
 
-/** The runs of the tabs and the user's own clusters are there to play with. Any other scenario has something to explain. */
+/** The runs of the tabs, of dots and of the user's own clusters are there to play with. Any other scenario has something to explain. */
 export function scriptPace(
   { id }: ScenarioSource,
   { tabRuns = [] }: Registry,
 ): Pick<PlayerState, 'explainsScript' | 'isTabRun'> {
   const isTabRun = tabRuns.includes(id) || id === resizedId;
-  return { isTabRun, explainsScript: id !== ownId && !isTabRun };
+  return { isTabRun, explainsScript: id !== ownId && id !== dotId && !isTabRun };
 }
 
 /** In a run without a script, only Undo knows whether an act is the user's. */

@@ -1,11 +1,13 @@
 import type { JSX, ReactNode } from 'react';
 import type { ProtocolEntry } from '../../../engine/contract/entry';
 import type { Network } from '../../../engine/contract/time-settings';
+import { hasOutages } from '../../../engine/experiments/has-outages';
 import { useWords } from '../../../engine/i18n/use-words';
 import { losses, presetNetwork, presetOf, presets } from '../../../engine/runs/network';
 import { writeShare } from '../../../engine/text/share';
 import { Button } from '../../controls';
 import { Check } from '../../controls/field';
+import { KillOften } from './kill-often';
 
 interface NetworkChoicesProps {
   readonly entry: ProtocolEntry;
@@ -14,7 +16,7 @@ interface NetworkChoicesProps {
   start(network: Network): void;
 }
 
-/** The presets, the loss, and the switch of the disk. */
+/** The presets, the loss, the switch of the disk, and the way to the experiment. */
 export function NetworkChoices({ entry, network, isEditable, start }: NetworkChoicesProps): JSX.Element {
   const t = useWords();
   const chosen = presetOf(entry, network);
@@ -62,6 +64,7 @@ export function NetworkChoices({ entry, network, isEditable, start }: NetworkCho
           {t('network.heartbeatsWait')}
         </Check>
       )}
+      {isEditable && hasOutages(entry) && <KillOften />}
     </div>
   );
 }

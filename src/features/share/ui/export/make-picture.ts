@@ -11,7 +11,6 @@ import { headlineScene } from '../../../../state/player/story/played-run';
 import { toldRun } from '../../../../state/player/story/told-run';
 import { offeredViews, views } from '../../../../ui/band/views';
 import { offersClient } from '../../../../ui/client/offers-client';
-import fontFile from '../../../../ui/fonts/source-sans-3.woff2?url';
 import { inParts } from '../../../../ui/hooks/in-parts';
 import type { PrintedView } from '../../../../ui/layout/printed-view';
 import type { Easel } from '../../pictures/easel';
@@ -61,7 +60,7 @@ export async function makePicture(kind: PictureKind, wish: PictureWish, work: Wo
     const onScreen = isStill ? () => state : undefined;
     return view && views[view].loadPrinted({ entry, language: state.language, onScreen });
   };
-  const look = { theme: settings.theme, width: settings.width, t, font: await fontText() };
+  const look = { theme: settings.theme, width: settings.width, t, font: await pictures.fontText() };
   const easel = pictures.openEasel(document);
   const tools = { pictures, easel, look, work, viewFor };
   try {
@@ -151,18 +150,3 @@ const partOf = ({ state, where }: Source): StagePart => ({
   ...{ run: toldRun(state), trace: currentTrace(state), entry: state.entry, title: state.title },
   hasClient: where.pair === null && !state.isWorkbench && offersClient(state.entry),
 });
-
-/** The font as a data URL. Without it, a picture has another font, but is still complete. */
-async function fontText(): Promise<string | null> {
-  try {
-    const file = await (await fetch(fontFile)).blob();
-    return await new Promise((resolve, reject) => {
-      const reader = new FileReader();
-      reader.onload = () => resolve(String(reader.result));
-      reader.onerror = reject;
-      reader.readAsDataURL(file);
-    });
-  } catch {
-    return null;
-  }
-}

@@ -1,0 +1,57 @@
+import type { JSX } from 'react';
+import type { ProtocolEntry } from '../../engine/contract/entry';
+import type { ChartData } from '../../engine/experiments/chart-data';
+import { type ChartSpec, chartLimits, variantIn } from '../../engine/experiments/chart-spec';
+import { useWords } from '../../engine/i18n/use-words';
+import { routeFor } from '../../state/page/checking';
+import { useNavigate, useOpenDialog } from '../../state/page/use-page';
+import { chartRoute } from '../../ui/chart/chart-route';
+import { Button } from '../../ui/controls';
+import { OwnRows } from './own-rows';
+
+export interface ChartActionsProps {
+  readonly spec: ChartSpec;
+  /** Null until it is planned. */
+  readonly chart: ChartData | null;
+  /** Null until they have loaded. */
+  readonly entries: readonly ProtocolEntry[] | null;
+  show(spec: ChartSpec): void;
+}
+
+/** The row of buttons below a chart. */
+export function ChartActions(props: ChartActionsProps): JSX.Element {
+  const { spec, show } = props;
+  const t = useWords();
+  const navigate = useNavigate();
+  const openDialog = useOpenDialog();
+  const isRandom = spec.id === 'random-faults';
+  const hasMost = spec.doublings >= chartLimits.doublings;
+  const check = (): void =>
+    navigate(routeFor({ protocol: variantIn(spec) ?? '', own: null, goal: null, rule: null }), {
+      back: chartRoute(spec),
+    });
+  return (
+    <div className="experiment-actions">
+      <OwnRows {...props} />
+      {isRandom && (
+        <button type="button" className="text-link" onClick={check}>
+          {t('experiments.page.check')}
+        </button>
+      )}
+      <span className="experiment-gap" />
+      {isRandom ? (
+        <Button onClick={() => show({ ...spec, seed: (spec.seed + 1) % (chartLimits.seed + 1) })}>
+          {t('experiments.page.again')}
+        </Button>
+      ) : (
+        // A disabled button would lose the focus.
+        <Button aria-disabled={hasMost} onClick={() => hasMost || show({ ...spec, doublings: spec.doublings + 1 })}>
+          {t(hasMost ? 'experiments.page.most' : 'experiments.page.more')}
+        </Button>
+      )}
+      <Button data-testid="export-chart" onClick={() => openDialog('export')}>
+        {t('story.export')}
+      </Button>
+    </div>
+  );
+}

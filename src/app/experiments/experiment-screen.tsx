@@ -1,0 +1,121 @@
+import { type ComponentType, type JSX, useCallback, useEffect, useState } from 'react';
+import type { ChartData } from '../../engine/experiments/chart-data';
+import { type ChartSpec, defaultSpec, printSpec, variantIn, variantsOf } from '../../engine/experiments/chart-spec';
+import { loadExperimentTexts } from '../../engine/i18n/load-experiment-texts';
+import { useWords } from '../../engine/i18n/use-words';
+import type { PageStore } from '../../state/page/contract';
+import type { RouteTo } from '../../state/page/route';
+import { useDialogId, useNavigate, useOpenDialog, usePageStore } from '../../state/page/use-page';
+import { chartRoute, specAt } from '../../ui/chart/chart-route';
+import { DotChart } from '../../ui/chart/dot-chart';
+import { loadChart } from '../../ui/chart/load-chart';
+import { useChart } from '../../ui/chart/use-chart';
+import { Button, Notice, Tabs } from '../../ui/controls';
+import { useLoaded } from '../../ui/late/use-loaded';
+import { useHeading } from '../../ui/screen/use-heading';
+import { loadedRegistry } from '../registry';
+import { ChartActions } from './chart-actions';
+import { ExperimentFrame } from './experiment-frame';
+import { ExportChart } from './export-chart';
+import { useWatching } from './use-watching';
+
+/** The screen of the experiments. */
+export async function experimentOver(page: PageStore): Promise<ComponentType<RouteTo<'experiment'>>> {
+  await loadExperimentTexts(page.getState().language);
+  return function Experiment(route) {
+    const t = useWords();
+    const spec = specAt(route);
+    if (spec.ok) return <Chart spec={spec.value} />;
+    return (
+      <ExperimentFrame current={null} headline={t('experiments.page.badLink')}>
+        <Notice tone="error">{t(spec.problem)}</Notice>
+      </ExperimentFrame>
+    );
+  };
+}
+
+function Chart({ spec }: { readonly spec: ChartSpec }): JSX.Element {
+  const t = useWords();
+  const page = usePageStore();
+  const navigate = useNavigate();
+  const openDialog = useOpenDialog();
+  const dialog = useDialogId();
+  const { id } = spec;
+  const [attempt, setAttempt] = useState(0);
+  const load = useCallback(() => loadChart({ id }, loadedRegistry(), page.getState().language), [id, page]);
+  const { data: entries, hasFailed } = useLoaded(load, attempt);
+  const state = useChart(spec, entries);
+  const drawn = state.status === 'drawn' ? state : null;
+  const { watched, watch } = useWatching(printSpec(spec), drawn);
+  const question = t(`experiments.${id}.question`);
+  const headline = drawn?.chart.headline ? t(drawn.chart.headline) : question;
+  useHeading(question);
+  useSpeakerNotes(question, headline, drawn?.chart.headline ? t(drawn.chart.reason) : '');
+  const show = (next: ChartSpec): void => navigate(chartRoute(next));
+  const variants = spec.setup === null ? variantsOf[id] : [];
+  return (
+    <>
+      <ExperimentFrame
+        current={id}
+        headline={headline}
+        below={<Reason chart={drawn?.chart ?? null} isWaiting={state.status === 'planning' && !hasFailed} />}
+        tabs={
+          variants.length > 0 && (
+            <Tabs
+              label={t('experiments.page.variant')}
+              value={variantIn(spec)}
+              values={variants}
+              say={(variant) => t(`experiments.page.variant.${id === 'distance' ? 'pair.' : ''}${variant}`)}
+              choose={(variant) => show({ ...spec, variant })}
+            />
+          )
+        }
+        tools={[{ id: 'open-share', label: t('story.share'), isInMenu: true, act: () => openDialog('share') }]}
+      >
+        {hasFailed && (
+          <Notice tone="error">
+            <p>{t('app.late.missing')}</p>
+            <Button onClick={() => setAttempt(attempt + 1)}>{t('experiments.page.retry')}</Button>
+          </Notice>
+        )}
+        {state.status === 'refused' && (
+          <Notice tone="error">
+            <p>{t(state.problem)}</p>
+            <Button onClick={() => show(defaultSpec(id))}>{t('experiments.page.usual')}</Button>
+          </Notice>
+        )}
+        {drawn ? <DotChart chart={drawn.chart} onDot={watch} watched={watched} /> : <div className="experiment-gap" />}
+        {state.status !== 'refused' && (
+          <ChartActions key={id} spec={spec} chart={drawn?.chart ?? null} entries={entries} show={show} />
+        )}
+      </ExperimentFrame>
+      {(dialog === 'export' || dialog === 'share') && <ExportChart spec={spec} drawn={drawn} />}
+    </>
+  );
+}
+
+/** The reason keeps its room while the runs are counted over it, so the chart does not move. */
+function Reason({ chart, isWaiting }: { readonly chart: ChartData | null; readonly isWaiting: boolean }): JSX.Element {
+  const t = useWords();
+  const isDone = Boolean(chart?.headline);
+  const text = chart && t('experiments.page.reason', { reason: t(chart.reason) });
+  return (
+    <div className="experiment-reason">
+      <p data-hidden={!isDone || undefined}>{text}</p>
+      {isWaiting && <p>{t('experiments.page.preparing')}</p>}
+      {chart && !isDone && <p>{t('experiments.page.progress', { done: chart.done, total: chart.total })}</p>}
+      <span className="visually-hidden" role="status">
+        {chart?.headline && t(chart.headline)}
+      </span>
+    </div>
+  );
+}
+
+function useSpeakerNotes(title: string, says: string, because: string): void {
+  const page = usePageStore();
+  useEffect(() => {
+    const runs = [{ name: title, now: { says, because }, next: null, nextChapter: null }];
+    page.setState({ cover: { title, runs, about: [], isCover: true } });
+    return () => page.setState({ cover: null });
+  }, [page, title, says, because]);
+}
