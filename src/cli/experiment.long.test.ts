@@ -111,6 +111,8 @@ describe('the scenario of a dot', () => {
     'raft-timeouts --row 150-150 --seed 1',
     'outage --row zookeeper-pause --seed 0',
     'outage --setup main-job --row servers-3 --seed 2',
+    // Its `config` has only settings of clients.
+    'outage --setup znode-limits --row servers-3 --seed 1',
     'distance --row 3pc-2 --seed 3',
     'moment --row 2pc-split --seed 2',
     'random-faults --row raft --seed 2',

@@ -24,7 +24,9 @@ function knownTo(entry: ProtocolEntry, { protocol, ...fields }: Fields): Fields 
 
 function without(fields: Fields, [first, ...path]: readonly (string | number)[]): Fields {
   const { [String(first)]: value, ...others } = fields;
-  return path.length === 0 ? others : { ...others, [String(first)]: without(Object(value), path) };
+  const rest = path.length === 0 ? {} : without(Object(value), path);
+  // A scenario file must not have a key without a value.
+  return Object.keys(rest).length === 0 ? others : { ...others, [String(first)]: rest };
 }
 
 /** A setup from a link can contain anything. */
