@@ -40,7 +40,7 @@ export async function makeExperimentCalls(folder: string): Promise<readonly Call
   for (const id of experimentIds) await call(`experiment ${id} --runs 1 --format json`, results);
   await call('experiment raft-timeouts --row 150-200 --runs 3 --format json', seeds);
   await call(`experiment outage --setup ${own} --runs 2 --format json`, seeds);
-  await call('experiment outage --setup - --row servers-5 --runs 2 --format json', seeds, setups.own);
+  await call('experiment outage --setup raft-election --row servers-3 --runs 2 --format json', seeds);
   await call('experiment distance --row raft-1 --runs 2 --format csv --output OUTPUT', csv);
   await call('experiment moment --row 2pc-crash --runs 2 --format csv', csv);
   await call('experiment outage --row raft-kill --runs 2 --format text --language zh-CN');
