@@ -2,6 +2,7 @@ import { measureCheck, measureCount } from './cases/checker';
 import { measureClass, serveRelay } from './cases/class';
 import { measureClients } from './cases/clients';
 import { measureEngine } from './cases/engine';
+import { measureChart, measureChartMemory } from './cases/experiment';
 import { measureExportSize } from './cases/export-size';
 import { measureGrowth } from './cases/growth';
 import { measureIdleHour } from './cases/idle-hour';
@@ -29,6 +30,8 @@ const tasks = {
   growth: measureGrowth,
   exportSize: measureExportSize,
   openLink: measureOpenLink,
+  chart: measureChart,
+  chartMemory: measureChartMemory,
 };
 type Tasks = typeof tasks;
 export type TaskName = keyof Tasks;

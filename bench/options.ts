@@ -18,6 +18,7 @@ export const usualGroups = [
   'messages',
   'keys',
   'points',
+  'experiments',
   'pdf',
   'acts',
   'pace',

@@ -16,6 +16,7 @@ import { clientFigures } from './groups/clients';
 import { commandFigures } from './groups/command';
 import type { Bench } from './groups/context';
 import { engineFigures } from './groups/engine';
+import { experimentFigures } from './groups/experiments';
 import { frameFigures } from './groups/frames';
 import { historyFigures } from './groups/histories';
 import { keyFigures } from './groups/keys';
@@ -62,6 +63,7 @@ const groups: Readonly<Record<GroupName, (bench: Bench) => Promise<readonly Figu
   messages: messageFigures,
   keys: keyFigures,
   points: pointFigures,
+  experiments: experimentFigures,
   pdf: pdfFigures,
   open: openFigures,
   file: oneFileFigures,
