@@ -19,10 +19,10 @@ export function measureChart(spec: ChartSpec): Readonly<Record<'runs' | 'firstMs
   return { runs: known.size, firstMs, completeMs: lap().ownMs };
 }
 
-/** What each further run leaves on the heap. The default runs come first, because their compiled code stays in memory too. */
+/** What each run of the second half leaves on the heap. The first half also leaves compiled code, which is no growth. */
 export function measureChartMemory(spec: ChartSpec): Readonly<Record<'runs' | 'bytesPerRun', number>> {
   const known: Measurements = new Map();
-  finish(runChart(planOf({ ...spec, doublings: 0 }), known));
+  finish(runChart(planOf({ ...spec, doublings: spec.doublings - 1 }), known));
   const [first, before] = [known.size, withoutWorldCache(heapAfterCollection)];
   finish(runChart(planOf(spec), known));
   const added = withoutWorldCache(heapAfterCollection) - before;
