@@ -9,6 +9,7 @@ import { findFirefox } from '../scripts/find-browser.mjs';
 import { htmlFile } from '../src/engine/trace-formats/report/html';
 import { askEachWorker } from './ask-each-worker';
 import { onDisk, pdfLecture, tryWholeFile } from './html-files';
+import { expectSameDots } from './same-dots';
 import { sheetTexts } from './sheet-texts';
 import { expect, test } from './test';
 
@@ -59,6 +60,11 @@ test('in Firefox, each worker gives the right result', async ({ baseURL }, info)
   info.skip(firefox === '', 'Firefox is not installed');
   test.slow();
   await askEachWorker(await openPage(await startFirefox(info.outputPath('profile')), `${baseURL}#history`));
+});
+
+test('in Firefox, experiments have the same dots as in Node', async ({ baseURL }, info) => {
+  info.skip(firefox === '', 'Firefox is not installed');
+  await expectSameDots(await openPage(await startFirefox(info.outputPath('profile')), `${baseURL}#course`));
 });
 
 test('in Firefox, one HTML file shows its PDF and runs each worker', async () => {

@@ -4,6 +4,7 @@ import { type AddressInfo, createServer } from 'node:net';
 import { findWebKit } from '../scripts/find-browser.mjs';
 import { askEachWorker } from './ask-each-worker';
 import { htmlWith, onDisk, pdfLecture, tryWholeFile } from './html-files';
+import { expectSameDots } from './same-dots';
 import { expect, test } from './test';
 
 const webKit = findWebKit();
@@ -40,6 +41,11 @@ test('in WebKit, each worker gives the right result', async ({ baseURL }, info) 
   info.skip(webKit === null, 'WebKit is not installed');
   test.slow();
   await askEachWorker(await openPage(await startDriver(info.outputPath()), `${baseURL}#history`));
+});
+
+test('in WebKit, experiments have the same dots as in Node', async ({ baseURL }, info) => {
+  info.skip(webKit === null, 'WebKit is not installed');
+  await expectSameDots(await openPage(await startDriver(info.outputPath()), `${baseURL}#course`));
 });
 
 test('in WebKit, one HTML file shows its PDF and runs each worker', async () => {
