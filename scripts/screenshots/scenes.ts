@@ -64,6 +64,10 @@ export const scenes: Readonly<Record<string, Scene>> = {
     await page.getByText('A cluster with 5 servers').first().waitFor();
     await page.keyboard.press('End');
   },
+  async experiments(page) {
+    await page.goto('/#experiment=raft-timeouts');
+    await page.locator('[data-testid=dot-chart][data-done=true]').waitFor();
+  },
   async whiteboard(page) {
     await openAtEnd(page, 'main-job');
     await pressInHeader(page, 'edit-start');

@@ -32,6 +32,11 @@ export function ChartDrawing({ chart, layout, isHidden }: ChartDrawingProps): JS
           ))}
         </g>
       ))}
+      {layout.lanes.map(
+        // The stripes show which label belongs to which dots.
+        ({ lane, top: y, height }, i) =>
+          i % 2 === 0 && <rect key={lane.id} x={-4} y={y} width={width + 8} height={height} fillOpacity={0.05} />,
+      )}
       {chart.labelsHead && (
         <text x={labelX} y={headY} textAnchor={isStacked ? 'start' : 'end'}>
           {t(chart.labelsHead)}
@@ -87,7 +92,8 @@ function Answer({ placed: { lane, textY, y, reach, dots }, layout, toMs }: Answe
   const { axis, radius, width, smallSize } = layout;
   const { medianMs, publishedMs, summary } = lane;
   const half = reach + 1.5 * radius;
-  const markY = y + half + 0.3 * smallSize;
+  const isBeyond = publishedMs !== null && publishedMs > toMs;
+  const markY = isBeyond ? y : y + half + 0.25 * smallSize;
   return (
     <>
       <g data-dots={dots.length}>
@@ -101,7 +107,7 @@ function Answer({ placed: { lane, textY, y, reach, dots }, layout, toMs }: Answe
       {publishedMs !== null && (
         <DotMark tone="published" x={axis.scale(publishedMs)} y={markY} radius={0.23 * smallSize} />
       )}
-      {publishedMs !== null && publishedMs > toMs && (
+      {isBeyond && (
         <text
           x={axis.scale(toMs) - 0.6 * smallSize}
           y={markY}

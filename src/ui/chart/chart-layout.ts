@@ -27,6 +27,8 @@ export interface ChartLayout {
 
 export interface PlacedLane {
   readonly lane: Lane;
+  readonly top: number;
+  readonly height: number;
   /** The middle of its label and its summary. */
   readonly textY: number;
   /** The middle of its dots, which spread by `reach` to both sides. */
@@ -81,7 +83,8 @@ export function layOutChart(chart: ChartData, room: Room, t: Translate): ChartLa
       x: dot.ms === null ? axis.longerX + 1.4 * textSize * (scatter(dot, 0.7549) - 0.5) : axis.scale(dot.ms),
       y: lane.isSpread ? y + reach * (2 * scatter(dot, 0.618034) - 1) : y,
     }));
-    return { lane, textY: isStacked ? top + i * pitch + 0.7 * textSize : y, y, reach, dots };
+    const textY = isStacked ? top + i * pitch + 0.7 * textSize : y;
+    return { lane, top: top + i * pitch, height: pitch, textY, y, reach, dots };
   });
   const notes = frame.notes.map((note) => ({ ...note, y: bottom + note.y }));
   return { ...frame, height: Math.ceil(bottom + footHeight), bottom, radius, lanes, notes };
@@ -102,7 +105,7 @@ function leastHeightWith(
   { lanes, source }: ChartData,
   ease = 1,
 ): number {
-  const pitch = (isStacked ? 2.2 : 1.25) + (source === null ? 0 : 0.55);
+  const pitch = (isStacked ? 2.35 : 1.25) + (source === null ? 0 : 0.55);
   return top + footHeight + lanes.length * pitch * textSize * ease;
 }
 
@@ -117,7 +120,7 @@ function frameOf(chart: ChartData, width: number, textSize: number, t: Translate
   );
   // The summaries change while dots come, and the axis must not move with them.
   const summariesWidth = 5.2 * textSize;
-  const isStacked = labelsWidth + summariesWidth > 0.42 * width;
+  const isStacked = labelsWidth + summariesWidth > 0.48 * width;
   const left = isStacked ? 0.5 * textSize : labelsWidth + textSize;
   const right = width - (isStacked ? 0.5 * textSize : summariesWidth + 0.5 * textSize);
   const axis = timeAxisOf(chart.axis, { left, right, textSize: smallSize }, t);
@@ -138,7 +141,7 @@ function frameOf(chart: ChartData, width: number, textSize: number, t: Translate
 function notesOf(chart: ChartData, width: number, size: number, t: Translate): readonly PlacedNote[] {
   const [indent, pitch] = [1.2 * size, 1.3 * size];
   const notes: PlacedNote[] = [];
-  let y = 2.5 * size;
+  let y = 2.7 * size;
   let x = width;
   for (const { tone, label } of chart.legend) {
     const end = indent + textWidth(t(label), size);

@@ -16,7 +16,7 @@ export interface TimeAxis extends Span {
   readonly longerX: number;
 }
 
-export const tickText = (ms: number): string => (ms < 1000 ? `${ms} ms` : `${ms / 1000} s`);
+export const tickText = (ms: number): string => (ms === 0 ? '0' : ms < 1000 ? `${ms} ms` : `${ms / 1000} s`);
 
 /** It has as many ticks as fit without touching. */
 export function timeAxisOf(axis: Axis, room: Span & { readonly textSize: number }, t: Translate): TimeAxis {
@@ -24,7 +24,7 @@ export function timeAxisOf(axis: Axis, room: Span & { readonly textSize: number 
   const widthOf = (ms: number): number => textWidth(tickText(ms), textSize);
   const left = Math.max(room.left, widthOf(axis.fromMs) / 2 + 1);
   const longer = axis.hasLonger ? textWidth(t('experiments.chart.longer'), textSize) : 0;
-  const end = right - widthOf(axis.toMs) / 2 - (axis.hasLonger ? longer + 0.6 * textSize : 0);
+  const end = right - widthOf(axis.toMs) / 2 - (axis.hasLonger ? longer + textSize : 0);
   const scale = (axis.scale === 'log' ? scaleLog() : scaleLinear())
     .domain([axis.fromMs, axis.toMs])
     .range([left, Math.max(left + 1, end)])

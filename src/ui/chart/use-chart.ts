@@ -14,7 +14,7 @@ export type ChartState =
   /** It is complete when `chart.done` equals `chart.total`. */
   | { readonly status: 'drawn'; readonly chart: ChartData; readonly plan: Plan };
 
-const renderEveryMs = 150;
+const renderEveryMs = 250;
 
 /**
  * Computes a chart in short parts, and renders as its dots come. Unmounting stops the work. `entries` come from `loadChart`,
