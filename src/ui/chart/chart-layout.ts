@@ -69,7 +69,7 @@ export function layOutChart(chart: ChartData, room: Room, t: Translate): ChartLa
   const { top, footHeight, axis, isStacked } = frame;
   const count = Math.max(1, chart.lanes.length);
   const free = Math.max(room.height, leastHeightWith(frame, chart)) - top - footHeight;
-  const pitch = Math.min(free / count, 7 * textSize);
+  const pitch = Math.min(free / count, 14 * textSize);
   const bottom = top + count * pitch;
   const hasMarks = chart.lanes.some(({ publishedMs }) => publishedMs !== null);
   const above = isStacked ? 1.15 * textSize : 0;

@@ -8,7 +8,7 @@ import { Button } from '../../controls';
 import { RunLibraryContext } from '../../hooks/run-library';
 
 /** Leads to the experiment `outage` with the current cluster. The code of experiments loads only then. */
-export function KillOften(): JSX.Element {
+export function KillOften({ isShort }: { readonly isShort: boolean }): JSX.Element {
   const t = useWords();
   const page = usePageStore();
   const { whenOpened } = use(RunLibraryContext);
@@ -19,8 +19,13 @@ export function KillOften(): JSX.Element {
     await openOutage(page, { entry: state.entry, setup: currentTrace(state).setup });
   };
   return (
-    <Button data-testid="kill-often" onClick={() => void open()}>
-      {t('network.killOften', { count: ownRuns })}
+    <Button
+      className="network-kills"
+      aria-label={t('network.killOften', { count: ownRuns })}
+      data-testid="kill-often"
+      onClick={() => void open()}
+    >
+      {t(isShort ? 'network.killOften.short' : 'network.killOften', { count: ownRuns })}
     </Button>
   );
 }

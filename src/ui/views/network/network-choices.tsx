@@ -13,11 +13,13 @@ interface NetworkChoicesProps {
   readonly entry: ProtocolEntry;
   readonly network: Network;
   readonly isEditable: boolean;
+  /** They stand above the sliders, which need every row. */
+  readonly isCramped: boolean;
   start(network: Network): void;
 }
 
 /** The presets, the loss, the switch of the disk, and the way to the experiment. */
-export function NetworkChoices({ entry, network, isEditable, start }: NetworkChoicesProps): JSX.Element {
+export function NetworkChoices({ entry, network, isEditable, isCramped, start }: NetworkChoicesProps): JSX.Element {
   const t = useWords();
   const chosen = presetOf(entry, network);
   const choice = (id: string, label: string, isChosen: boolean, next: () => Network): JSX.Element => (
@@ -64,7 +66,7 @@ export function NetworkChoices({ entry, network, isEditable, start }: NetworkCho
           {t('network.heartbeatsWait')}
         </Check>
       )}
-      {isEditable && hasOutages(entry) && <KillOften />}
+      {isEditable && hasOutages(entry) && <KillOften isShort={isCramped} />}
     </div>
   );
 }

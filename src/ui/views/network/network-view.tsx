@@ -56,7 +56,13 @@ export function NetworkView({ box, isEditable: isOnPlay = false }: ViewProps): J
       data-editable={isEditable || undefined}
       data-testid="network"
     >
-      <NetworkChoices entry={cluster.entry} network={shown} isEditable={isEditable} start={startNew} />
+      <NetworkChoices
+        entry={cluster.entry}
+        network={shown}
+        isEditable={isEditable}
+        isCramped={room !== 'wide'}
+        start={startNew}
+      />
       <div className="network-sliders">
         <Lines ruler={ruler} />
         {sliders.map((slider) => {
