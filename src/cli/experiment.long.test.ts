@@ -8,7 +8,7 @@ import { experimentIds } from '../engine/experiments/chart-spec';
 import { toneOf } from '../engine/experiments/lanes';
 import { durationText } from '../engine/text/duration-text';
 
-const read = (path) => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
+const read = (path) => readFileSync(join(import.meta.dirname, '../..', path), 'utf8');
 const schema = JSON.parse(read('public/schema/experiment-1.json'));
 const manual = read('docs/reference/experiments.md');
 
