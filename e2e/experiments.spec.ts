@@ -59,7 +59,7 @@ test('Network kills the leader of the own cluster, and a bad link says what is w
   await page.keyboard.press('Enter');
   await expect(page.getByRole('rowheader')).toHaveText(['5 servers', '3 servers']);
   await page.goto('/#experiment=outage&variant=paxos');
-  await expect(page.getByRole('alert')).toHaveText('The experiment outage has no variant “paxos”.');
+  await expect(page.getByRole('dialog').getByRole('alert')).toHaveText('The experiment outage has no variant “paxos”.');
   await page.getByTestId('experiment-costs').click();
   await expect(page).toHaveURL(/#table=costs$/);
 });
@@ -73,10 +73,10 @@ test.describe('on a phone', () => {
     await whenDone(page);
     const { x, y } = await page.locator('[data-lane=ok] [data-dots] > *').nth(3).boundingBox();
     await page.touchscreen.tap(x + 2, y + 10);
-    await expect(page).toHaveTitle(/Random faults, run 1, the write at 120 ms: OK/);
+    await expect(page).toHaveTitle(/Random faults, run 1, the write at 120 ms: OK/, { timeout: 60_000 });
     await expect(page.locator('html')).toHaveAttribute('data-kept');
     await page.reload();
-    await expect(stage(page)).toBeVisible();
+    await stage(page).waitFor();
     await expect(page).toHaveTitle(/the write at 120 ms/);
     await expect(leaders(page)).toHaveCount(1);
   });

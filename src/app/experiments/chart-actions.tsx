@@ -1,22 +1,11 @@
 import type { JSX } from 'react';
-import type { ProtocolEntry } from '../../engine/contract/entry';
-import type { ChartData } from '../../engine/experiments/chart-data';
-import { type ChartSpec, chartLimits, variantIn } from '../../engine/experiments/chart-spec';
+import { chartLimits, variantIn } from '../../engine/experiments/chart-spec';
 import { useWords } from '../../engine/i18n/use-words';
 import { routeFor } from '../../state/page/checking';
 import { useNavigate, useOpenDialog } from '../../state/page/use-page';
 import { chartRoute } from '../../ui/chart/chart-route';
 import { Button } from '../../ui/controls';
-import { OwnRows } from './own-rows';
-
-export interface ChartActionsProps {
-  readonly spec: ChartSpec;
-  /** Null until it is planned. */
-  readonly chart: ChartData | null;
-  /** Null until they have loaded. */
-  readonly entries: readonly ProtocolEntry[] | null;
-  show(spec: ChartSpec): void;
-}
+import { type ChartActionsProps, OwnRows } from './own-rows';
 
 /** The row of buttons below a chart. */
 export function ChartActions(props: ChartActionsProps): JSX.Element {

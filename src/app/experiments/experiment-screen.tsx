@@ -46,7 +46,7 @@ function Chart({ spec }: { readonly spec: ChartSpec }): JSX.Element {
   const { data: entries, hasFailed } = useLoaded(load, attempt);
   const state = useChart(spec, entries);
   const drawn = state.status === 'drawn' ? state : null;
-  const { watched, watch } = useWatching(printSpec(spec), drawn);
+  const { watched, isOpening, watch } = useWatching(printSpec(spec), drawn);
   const question = t(`experiments.${id}.question`);
   const headline = drawn?.chart.headline ? t(drawn.chart.headline) : question;
   useHeading(question);
@@ -58,7 +58,12 @@ function Chart({ spec }: { readonly spec: ChartSpec }): JSX.Element {
       <ExperimentFrame
         current={id}
         headline={headline}
-        below={<Reason chart={drawn?.chart ?? null} isWaiting={state.status === 'planning' && !hasFailed} />}
+        below={
+          <Reason
+            chart={drawn?.chart ?? null}
+            task={isOpening ? 'opening' : state.status === 'planning' && !hasFailed ? 'preparing' : null}
+          />
+        }
         tabs={
           variants.length > 0 && (
             <Tabs
@@ -94,16 +99,25 @@ function Chart({ spec }: { readonly spec: ChartSpec }): JSX.Element {
   );
 }
 
-/** The reason keeps its room while the runs are counted over it, so the chart does not move. */
-function Reason({ chart, isWaiting }: { readonly chart: ChartData | null; readonly isWaiting: boolean }): JSX.Element {
+interface ReasonProps {
+  readonly chart: ChartData | null;
+  /** What the page does besides the runs. */
+  readonly task: 'preparing' | 'opening' | null;
+}
+
+/** The reason keeps its room while the progress shows over it, so the chart does not move. */
+function Reason({ chart, task }: ReasonProps): JSX.Element {
   const t = useWords();
-  const isDone = Boolean(chart?.headline);
-  const text = chart && t('experiments.page.reason', { reason: t(chart.reason) });
+  const counted = chart && !chart.headline && t('experiments.page.progress', { done: chart.done, total: chart.total });
+  const progress = task === null ? counted : t(`experiments.page.${task}`);
   return (
     <div className="experiment-reason">
-      <p data-hidden={!isDone || undefined}>{text}</p>
-      {isWaiting && <p>{t('experiments.page.preparing')}</p>}
-      {chart && !isDone && <p>{t('experiments.page.progress', { done: chart.done, total: chart.total })}</p>}
+      {chart && (
+        <p data-hidden={progress ? true : undefined}>
+          {t(chart.reason)} {t('experiments.page.hint')}
+        </p>
+      )}
+      {progress && <p>{progress}</p>}
       <span className="visually-hidden" role="status">
         {chart?.headline && t(chart.headline)}
       </span>

@@ -1,4 +1,7 @@
 import { type FormEvent, Fragment, type JSX, useEffect, useRef, useState } from 'react';
+import type { ProtocolEntry } from '../../engine/contract/entry';
+import type { ChartData } from '../../engine/experiments/chart-data';
+import type { ChartSpec } from '../../engine/experiments/chart-spec';
 import { sizeLimits } from '../../engine/experiments/outage';
 import { useWords } from '../../engine/i18n/use-words';
 import type { Sentence } from '../../engine/kernel/sentence';
@@ -6,7 +9,15 @@ import { planOnce } from '../../ui/chart/chart-memory';
 import { Button, Input, Notice } from '../../ui/controls';
 import { inParts } from '../../ui/hooks/in-parts';
 import { useKeys } from '../../ui/keys/use-keys';
-import type { ChartActionsProps } from './chart-actions';
+
+export interface ChartActionsProps {
+  readonly spec: ChartSpec;
+  /** Null until it is planned. */
+  readonly chart: ChartData | null;
+  /** Null until they have loaded. */
+  readonly entries: readonly ProtocolEntry[] | null;
+  show(spec: ChartSpec): void;
+}
 
 /** A row's id is its prefix, and then the values of these fields with hyphens between them. */
 const forms = {

@@ -17,6 +17,8 @@ export interface DrawnChart {
 interface Watching {
   /** The dot from whose run the user has just returned. */
   readonly watched: ChartDot | null;
+  /** A long run takes a moment to write down. */
+  readonly isOpening: boolean;
   watch(dot: ChartDot): void;
 }
 
@@ -30,6 +32,7 @@ export function useWatching(words: string, drawn: DrawnChart | null): Watching {
   const spoken = useSpokenLanguages();
   const [returned, setReturned] = useState(last);
   if (returned !== null && returned.words !== words) setReturned(null);
+  const [isOpening, setOpening] = useState(false);
   const opening = useRef<AbortController | null>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: another chart stops the opening too
   useEffect(() => () => opening.current?.abort(), [words]);
@@ -44,7 +47,11 @@ export function useWatching(words: string, drawn: DrawnChart | null): Watching {
     opening.current?.abort();
     opening.current = new AbortController();
     const { signal } = opening.current;
-    if (drawn) open(drawn, dot, signal).catch((error: unknown) => signal.aborted || reportError(error));
+    if (drawn === null) return;
+    setOpening(true);
+    void open(drawn, dot, signal)
+      .catch((error: unknown) => signal.aborted || reportError(error))
+      .then(() => opening.current?.signal === signal && setOpening(false));
   };
-  return { watched: returned?.dot ?? null, watch };
+  return { watched: returned?.dot ?? null, isOpening, watch };
 }
