@@ -140,6 +140,7 @@ function wordsIn(stop: PerformedStop): object {
     goal: stop.kind === 'try' ? stop.condition : null,
     picture: stop.picture,
     history: stop.history,
+    chart: stop.chart?.spec,
     comments: stop.comments ?? null,
     page: stop.page,
     voteLines: en && [false, true].map((isTurned) => plainText(phrasesIn(voteLine(stop, en, isTurned)))),

@@ -18,8 +18,45 @@ export async function makeDecks(visit: Visit, folder: string): Promise<readonly 
     file: 'files/slides.md',
   };
   const { samples } = await visit((page) => writeLecture(page, lecture, folder));
-  return [...typed, ...samples];
+  const charts = await visit((page) => writeLecture(page, withCharts, folder));
+  return [...typed, ...samples, ...charts.samples];
 }
+
+const withCharts = {
+  title: 'Week 8',
+  headline: 'Is a wide range enough?',
+  note: 'Guess first.',
+  file: 'files/charts.md',
+  text: `---
+version: 2
+title: Week 8
+---
+
+## predict: Is a wide range enough?
+
+~~~stage
+chart experiment=raft-timeouts&add=150-200&seed=7
+answer 1
+~~~
+
+Guess first.
+
+* Yes
+* No
+
+## watch: Our own cluster
+
+~~~stage
+chart experiment=outage&add=servers-5&more=1&setup={"protocol":"raft","servers":3}
+~~~
+
+## watch: A crash at each moment
+
+~~~stage
+chart experiment=moment&variant=crash
+~~~
+`,
+};
 
 /** Decks that the page converts when it opens them. */
 export const makeConvertedDecks = (folder: string): readonly Made[] =>

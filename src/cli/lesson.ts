@@ -1,6 +1,8 @@
 import { existsSync } from 'node:fs';
 import type { LanguageTag } from '../engine/i18n/languages';
 import { createTranslator } from '../engine/i18n/translator';
+import { withChartsAsText } from '../engine/lessons/charts-as-text';
+import { checkCharts, withDrawableCharts } from '../engine/lessons/check-charts';
 import { deadLinks } from '../engine/lessons/dead-links';
 import { importLesson } from '../engine/lessons/decks/import-lesson';
 import { wrongFormulas } from '../engine/lessons/formulas';
@@ -11,6 +13,7 @@ import { lessonMarkdown, paragraphsOf } from '../engine/lessons/lesson-paragraph
 import { titleOf } from '../engine/lessons/lesson-text';
 import { performLesson, performShipped } from '../engine/lessons/perform-lesson';
 import type { Library } from '../engine/lessons/staging';
+import { finish } from '../engine/messages/finish';
 import { succeed } from '../engine/questions/mistake';
 import { packages } from '../protocols/packages';
 import type { Request } from './arguments';
@@ -35,13 +38,17 @@ export async function lesson({ file, format, language }: LessonRequest): Promise
   if (!read.ok) return refuseAt(language, read.problem);
   const everyProtocol = packages.flatMap(({ protocols }) => protocols.map((protocol) => ({ protocol })));
   const library = shippedLibrary(await loadEntries(everyProtocol, [language]));
-  const performed = shipped ? succeed(performShipped(read.value, library)) : performLesson(read.value, library);
+  const performed = shipped
+    ? succeed(performShipped(withDrawableCharts(read.value, library.entries), library))
+    : performLesson(read.value, library);
   if (!performed.ok) return refuseAt(language, performed.problem);
+  const wrongChart = finish(checkCharts(performed.value, library.entries));
+  if (wrongChart !== null) return refuseAt(language, wrongChart);
   const t = createTranslator(language);
   const notes = (shipped ? [] : notesOn(read.value, library)).map(({ about, line, found }) =>
     t('cli.at', { file: source.source.file, line, column: 1, problem: t(`course.note.${about}`, { found }) }),
   );
-  const written = withHistoriesAsText(performed.value, t);
+  const written = finish(withChartsAsText(withHistoriesAsText(performed.value, t), library.entries, t));
   if (format === 'markdown') return done(lessonMarkdown(written, language, t), notes);
   const stops = written.stops.map((stop) => ({
     id: stop.id,

@@ -1,6 +1,7 @@
 import { bugsText, protocolName, ruleText } from '../../engine/findings/words';
 import { type LanguageTag, languages } from '../../engine/i18n/languages';
 import { createTranslator } from '../../engine/i18n/translator';
+import { withDrawableCharts } from '../../engine/lessons/check-charts';
 import { listedIn } from '../../engine/lessons/contents';
 import { flashCardsOf } from '../../engine/lessons/flash-cards';
 import { type Lesson, type Part, parts } from '../../engine/lessons/lesson';
@@ -29,7 +30,7 @@ export function courseFiles(library: Library, homes: ReadonlyMap<string, string>
         .map(({ kind, links }) => ({ kind, links: listedIn(lesson, kind, links, lessons) }))
         .filter(({ links }) => links.length > 0);
     return {
-      lesson,
+      lesson: withDrawableCharts(lesson, library.entries),
       protocols: protocolsOf(openingsOf(lesson.stops), homes),
       questions: questions.filter(({ id }) => shown.includes(id)),
       links: Object.fromEntries(linkable.map(({ language, groups }) => [language, own(groups)])),

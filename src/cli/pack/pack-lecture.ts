@@ -1,6 +1,8 @@
+import { checkCharts } from '../../engine/lessons/check-charts';
 import { fileId } from '../../engine/lessons/file-id';
 import { inLanguage, titleOf } from '../../engine/lessons/lesson-text';
 import { longestPictures, mostPictureBytes, totalLength } from '../../engine/lessons/pictures';
+import { finish } from '../../engine/messages/finish';
 import type { Content } from '../../engine/sharing/one-file/content';
 import { forStudents, warningsAbout } from '../../features/lecture/model/for-students';
 import { readShippedLesson, shippedLessonFiles } from '../lesson-files';
@@ -29,6 +31,8 @@ export function packLectureText(text: string, beside: Beside, packing: Packing):
   });
   if (!hasRoom()) return refuseSource(packing, words('cli.pack.largePictures', { most: mostPictureBytes / 1e6 }));
   if (!made.ok) return refuseAt(language, made.problem);
+  const wrongChart = finish(checkCharts(made.value.lesson, library.entries));
+  if (wrongChart !== null) return refuseAt(language, wrongChart);
   const { link, title, notes = [], pdf: id } = made.value;
   const pdf = id === undefined ? null : pdfOf(id, beside);
   if (id !== undefined && pdf === null) return refuseSource(packing, words('cli.pack.noPdf'));

@@ -1,3 +1,4 @@
+import type { ChartSpec } from '../experiments/chart-spec';
 import type { FigurePlan } from '../questions/figure-plan';
 import type { Fields, Line } from '../questions/study-file';
 import type { Texts } from '../scenario/command';
@@ -110,6 +111,8 @@ export interface Stop {
   readonly page?: number | undefined;
   /** The rank of its flash card. */
   readonly first?: number | undefined;
+  /** The chart that it shows instead of a run, and the line that names it. */
+  readonly chart?: { readonly spec: ChartSpec; readonly place: Place } | undefined;
 }
 
 /** Whether the stop is a page of the PDF, and not a vote on one. */
@@ -119,8 +122,8 @@ export const isPageSlide = ({ kind, page }: Pick<Stop, 'kind' | 'page'>): boolea
 /** The line of a stage that leaves a stop without a run. */
 export const noRun = 'no run';
 
-export const lacksRun = ({ kind, page, directions }: Stop): boolean =>
-  kind === 'slide' || page !== undefined || directions.some(({ text }) => text === noRun);
+export const lacksRun = ({ kind, page, chart, directions }: Stop): boolean =>
+  kind === 'slide' || (page ?? chart) !== undefined || directions.some(({ text }) => text === noRun);
 
 /** A line of a `stage` block. `fields` is the setup that it ends with, if any. */
 export interface Direction extends Line {

@@ -31,7 +31,8 @@ export type PerformedStop = {
   readonly history?: Staging['history'];
   /** What its runs have measured by its end. */
   readonly values?: Staging['values'];
-  /** Whether it shows only its text. Its stretches are then those of an idle run, because a talk and a class need one. */
+  readonly chart?: Stop['chart'];
+  /** Whether it shows only its text, or a chart. Its stretches are then those of an idle run, because a talk and a class need one. */
   readonly hasNoRun?: boolean;
   readonly comments?: Stop['comments'];
   readonly page?: Stop['page'];
@@ -95,15 +96,15 @@ const needsNoRun = (stop: Stop): boolean =>
 
 /** A stop without a run. The next one goes on where the one before has ended. */
 function performText(stop: Stop, before: Stage, means: Means): ReturnType<typeof performStop> {
-  const { kind, place } = stop;
+  const { kind, place, chart } = stop;
   if (!needsNoRun(stop)) return fail(place, kind, 'course.expected.noRun');
   const directions = [
     { text: 'open', fields: {}, place },
     ...(kind === 'predict' ? [{ text: 'ask', place }] : []),
     ...stop.directions.filter(({ text }) => text !== noRun),
   ];
-  const done = performStop({ ...stop, kind: kind === 'watch' ? 'slide' : kind, directions }, before, means);
-  return done.ok ? succeed({ stop: { ...done.value.stop, hasNoRun: true }, stage: before }) : done;
+  const done = performStop({ ...stop, kind: kind === 'watch' && !chart ? 'slide' : kind, directions }, before, means);
+  return done.ok ? succeed({ stop: { ...done.value.stop, hasNoRun: true, chart }, stage: before }) : done;
 }
 
 function performStop(

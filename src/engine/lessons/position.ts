@@ -12,6 +12,9 @@ export interface Position {
 export const stretchOf = (stop: PerformedStop, isTurned: boolean): Stretch =>
   isTurned && 'second' in stop ? stop.second : stop.stretch;
 
+/** Whether it shows a run, a history or a chart, and not only its text. */
+export const hasPicture = ({ hasNoRun, chart }: PerformedStop): boolean => !hasNoRun || chart !== undefined;
+
 /** Whether the stop waits for an answer, so that nothing may show what comes next. */
 export const isAsking = (stop: PerformedStop, isTurned: boolean): boolean => stop.kind === 'predict' && !isTurned;
 

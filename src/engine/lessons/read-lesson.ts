@@ -4,6 +4,7 @@ import type { Cut, Source } from '../scenario/cut';
 import { cutScenario } from '../scenario/front-matter';
 import type { Diagnostic } from '../scenario/problem';
 import { type CutSource, readHeader } from '../scenario/script';
+import { readChart } from './chart-line';
 import { noteMistypedKinds } from './heading-notes';
 import { noteLatexBrackets } from './latex-brackets';
 import {
@@ -55,7 +56,8 @@ export function readCutLesson(source: CutSource, pictures: readonly string[]): T
     readStop(each, sections[i + 1]?.line ?? Number.POSITIVE_INFINITY, reading),
   );
   const paged = stops.ok ? tryEach(stops.value, (stop) => readPage(stop, isPdfId(source.parts.fields.pdf))) : stops;
-  const ranked = paged.ok ? tryEach(paged.value, readRank) : paged;
+  const charted = paged.ok ? tryEach(paged.value, (stop) => readChart(stop, paged.value)) : paged;
+  const ranked = charted.ok ? tryEach(charted.value, readRank) : charted;
   const named = ranked.ok ? readStopNames(ranked.value) : ranked;
   if (!named.ok) return named;
   const [first, ...others] = named.value.stops;

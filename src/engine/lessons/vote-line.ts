@@ -2,6 +2,7 @@ import { textWidth } from '../text/text-width';
 import { phrasesIn } from './blocks';
 import { type Block, plainText } from './lesson';
 import type { PerformedStop } from './perform-lesson';
+import { hasPicture } from './position';
 import type { StopText } from './stop-text';
 
 /** Two lines on a projector, in ems. */
@@ -12,7 +13,7 @@ const room = 80;
  * of the run's sentence. Remarks that do not fit there stay below the picture.
  */
 export function voteLine(stop: PerformedStop, { blocks, afterwards }: StopText, isTurned: boolean): readonly Block[] {
-  if (stop.kind !== 'predict' || stop.hasNoRun) return [];
+  if (stop.kind !== 'predict' || !hasPicture(stop)) return [];
   const remarks = (isTurned ? afterwards : blocks).filter(({ type }) => type === 'remark');
   return remarks.length === 1 && textWidth(plainText(phrasesIn(remarks)), 1) <= room ? remarks : [];
 }

@@ -1,5 +1,6 @@
 import type { Sentence } from '../../../engine/kernel/sentence';
 import { importLesson } from '../../../engine/lessons/decks/import-lesson';
+import type { PerformedLesson } from '../../../engine/lessons/perform-lesson';
 import { isEmbedded } from '../../../engine/lessons/pictures';
 import { excerpt } from '../../../engine/lessons/reading';
 import type { Library } from '../../../engine/lessons/staging';
@@ -13,12 +14,13 @@ import { fileOf, lectureOf, performSource } from './open-lecture';
 /**
  * Any lecture or deck without what only its author may see. Converting a deck turns its hidden slides and speaker's notes into comments.
  * The link is written anew from the stops, so nothing else of the source reaches it. `pictureAt` gives the data of a picture's file.
+ * `lesson` is the source as it was performed.
  */
 export function forStudents(
   source: Source,
   library: Library,
   pictureAt: (path: string) => string | null = () => null,
-): Tried<Lecture & { readonly link: string }> {
+): Tried<Lecture & { readonly link: string; readonly lesson: PerformedLesson }> {
   const lesson = performSource(source, library, importLesson);
   if (!lesson.ok) return lesson;
   const whole = lectureOf(lesson.value);
@@ -29,7 +31,7 @@ export function forStudents(
   );
   const lecture = { ...whole, stops, pdf: stops.some(({ page }) => page !== undefined) ? whole.pdf : undefined };
   const file = fileOf(lecture, library);
-  return file.ok ? succeed({ ...lecture, link: `#lecture=${packLecture(file.value)}` }) : file;
+  return file.ok ? succeed({ ...lecture, lesson: lesson.value, link: `#lecture=${packLecture(file.value)}` }) : file;
 }
 
 /** What students get although the lecture does not show it, and what they lack. `pageCount` is that of its PDF, if it is known. */

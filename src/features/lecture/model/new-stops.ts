@@ -1,11 +1,13 @@
+import type { ChartSpec } from '../../../engine/experiments/chart-spec';
 import { type Instant, instant } from '../../../engine/kernel/ids';
 import { rewind } from '../../../engine/kernel/run';
 import { last } from '../../../engine/kernel/vector';
-import { noRun, type Phrase } from '../../../engine/lessons/lesson';
+import { chartLine } from '../../../engine/lessons/chart-line';
+import { type Block, headlinePhrases, noRun, type Phrase } from '../../../engine/lessons/lesson';
 import type { PerformedStop } from '../../../engine/lessons/perform-lesson';
 import { shownSteps } from '../../../engine/lessons/shown-start';
 import type { Picture, Stretch } from '../../../engine/lessons/staging';
-import type { StopText } from '../../../engine/lessons/stop-text';
+import { mapLanguages, type StopText } from '../../../engine/lessons/stop-text';
 import type { AnyTrace } from '../../../engine/runs/any-trace';
 import { foresee } from '../../../engine/runs/foresee';
 import type { MadeRun } from '../../../engine/runs/made-run';
@@ -66,6 +68,27 @@ export const voteStop = (): LectureStop => ({
 
 export const watchStop = (moment: Moment, headline: string): LectureStop =>
   lectureStopOf({ kind: 'watch', ...moment, texts: textsWith({ headline }) });
+
+export const chartStop = (spec: ChartSpec, headline: string): LectureStop => ({
+  kind: 'watch',
+  lines: [chartLine(spec)],
+  texts: textsWith({ headline }),
+});
+
+/**
+ * Turns a stop with a chart into a vote before its dots. `question` is that of the chart. All that the lecturer has written about the
+ * dots could give the answer away, so it moves behind the options.
+ */
+export function chartVote(stop: LectureStop, question: string): LectureStop {
+  const texts = mapLanguages(stop.texts, (text): StopText => {
+    const isQuestion = /[?？]$/.test(text.headline);
+    const said: readonly Block[] =
+      isQuestion || text.headline === '' ? [] : [{ type: 'remark', line: 1, phrases: headlinePhrases(text) }];
+    const asked = isQuestion ? text : { headline: question };
+    return { ...asked, blocks: [], choices: [[], []], afterwards: [...said, ...text.blocks] };
+  });
+  return { ...stop, kind: 'predict', texts };
+}
 
 /** Two runs that the lecturer has put next to each other. */
 export const pairStop = (moment: Moment, second: Stretch, headline: string, names: readonly string[]): LectureStop =>

@@ -2,6 +2,7 @@ import { unreachable } from '../../../engine/kernel/assert';
 import { instant } from '../../../engine/kernel/ids';
 import { revisionOf } from '../../../engine/kernel/revision';
 import { lowerBound } from '../../../engine/kernel/vector';
+import { chartLine } from '../../../engine/lessons/chart-line';
 import { type CardFigure, noRun } from '../../../engine/lessons/lesson';
 import type { PerformedStop } from '../../../engine/lessons/perform-lesson';
 import type { Stretch } from '../../../engine/lessons/staging';
@@ -21,7 +22,9 @@ export type Staged = WithoutTexts<PerformedStop>;
 export function stageLines(stop: Staged): readonly string[] {
   const operations = stop.history?.split('\n').map((line) => `history ${line}`) ?? [];
   const shown = [`show ${stop.picture}`, ...(stop.hasClient ? ['show client'] : [])];
-  const first = stop.hasNoRun ? [noRun] : [...shown, ...linesOf(stop.stretch), ...operations];
+  const first = stop.hasNoRun
+    ? [stop.chart ? chartLine(stop.chart.spec) : noRun]
+    : [...shown, ...linesOf(stop.stretch), ...operations];
   switch (stop.kind) {
     case 'slide':
       return [];
