@@ -17,7 +17,11 @@ export function stopViewsOver(main: PageStore): StopViews {
     Text: OwnText,
     loadPrinted: async (stops) => {
       const { loadPrintedStops } = await import('../features/course/ui/homework/printed-stops');
-      return loadPrintedStops(stops, { language: main.getState().language, clock: course.clock });
+      return loadPrintedStops(stops, {
+        language: main.getState().language,
+        clock: course.clock,
+        registry: course.loadedRegistry(),
+      });
     },
   };
 }

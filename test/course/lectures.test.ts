@@ -33,10 +33,11 @@ function reopened(lecture) {
 }
 
 const runOf = (stretch) => stretch && [fingerprint(stretch.trace.steps), stretch.from, stretch.to];
-const shownIn = ({ kind, picture, history, stretch, second, answer, question, texts }) => ({
+const shownIn = ({ kind, picture, history, chart, stretch, second, answer, question, texts }) => ({
   kind,
   picture,
   history,
+  chart: chart?.spec,
   answer,
   question: question?.id,
   runs: [runOf(stretch), runOf(second)],

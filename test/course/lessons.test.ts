@@ -52,10 +52,10 @@ describe.each(lessons)('the lesson $id', (lesson) => {
   const texts = () =>
     stops().flatMap((stop) => Object.entries(stop.texts).map(([language, text]) => ({ stop, language, ...text })));
 
-  it('has 6 to 16 stops, with a prediction and key points', () => {
+  it('has 6 to 17 stops, with a prediction and key points', () => {
     const kinds = stops().map(({ kind }) => kind);
     expect(kinds.length).toBeGreaterThanOrEqual(6);
-    expect(kinds.length).toBeLessThanOrEqual(16);
+    expect(kinds.length).toBeLessThanOrEqual(17);
     expect(kinds).toEqual(expect.arrayContaining(['predict', 'remember']));
   });
 

@@ -6,7 +6,7 @@ import { useWords } from '../../../engine/i18n/use-words';
 import { isPageSlide } from '../../../engine/lessons/lesson';
 import { headingOf, textOf } from '../../../engine/lessons/lesson-text';
 import type { PerformedStop } from '../../../engine/lessons/perform-lesson';
-import { isAsking, stretchOf } from '../../../engine/lessons/position';
+import { hasPicture, isAsking, stretchOf } from '../../../engine/lessons/position';
 import { isVoteLine, voteLine } from '../../../engine/lessons/vote-line';
 import { lastStep } from '../../../engine/runs/timeline';
 import { showAlone } from '../../../state/page/show-alone';
@@ -73,7 +73,7 @@ export function LiveStop({ stop, number, isTurned, moment, leave, ballot }: Live
         {ballot(isTurned)}
       </>
     );
-  if (stop.kind === 'remember' || stop.hasNoRun)
+  if (stop.kind === 'remember' || !hasPicture(stop))
     return (
       <>
         {heading}
@@ -107,7 +107,7 @@ export function LiveStop({ stop, number, isTurned, moment, leave, ballot }: Live
       </div>
       {!isBeforeQuestion && ballot(isTurned && hasArrived)}
       {(hasArrived || isTurned) && <Prose blocks={below} />}
-      {!isAsking(stop, isTurned) && stop.history === undefined && (
+      {!isAsking(stop, isTurned) && stop.history === undefined && !stop.hasNoRun && (
         <Button
           data-testid="class-try"
           onClick={() => showAlone(main, loadedRegistry(), { trace, step: lastStep(trace) }, headline)}

@@ -35,11 +35,18 @@ interface Playhead {
   now(): Moment;
 }
 
+interface AddStopsProps {
+  readonly moment: Playhead | null;
+  /** Replaces the question without a picture. */
+  readonly ask?: (() => void) | undefined;
+}
+
 /** The ways to add a stop. Without a run, there is no moment to go on from. */
-export function AddStops({ moment }: { readonly moment: Playhead | null }): JSX.Element {
+export function AddStops({ moment, ask }: AddStopsProps): JSX.Element {
   const t = useWords();
   const editing = useEditing();
   const { main } = useDesk();
+  const addVote = (): void => insertStops(editing, [{ ...voteStop(), page: editing.lecture.stops[editing.at]?.page }]);
   return (
     <div className="course-row lecture-add">
       <strong>{t('lecture.add')}</strong>
@@ -50,10 +57,7 @@ export function AddStops({ moment }: { readonly moment: Playhead | null }): JSX.
       {moment ? (
         <FromMoment {...moment} />
       ) : (
-        <Button
-          data-testid="lecture-add-vote"
-          onClick={() => insertStops(editing, [{ ...voteStop(), page: editing.lecture.stops[editing.at]?.page }])}
-        >
+        <Button data-testid="lecture-add-vote" onClick={ask ?? addVote}>
           {t('lecture.add.question')}
         </Button>
       )}

@@ -1,6 +1,7 @@
-import { type CSSProperties, type JSX, useRef, useState } from 'react';
+import { type CSSProperties, Fragment, type JSX, useRef, useState } from 'react';
 import type { ProtocolEntry } from '../../../engine/contract/entry';
 import { sampleHistory } from '../../../engine/histories/write-history';
+import { loadExperimentTexts } from '../../../engine/i18n/load-experiment-texts';
 import { useWords } from '../../../engine/i18n/use-words';
 import { instant } from '../../../engine/kernel/ids';
 import { type PerformedStop, takesHistory } from '../../../engine/lessons/perform-lesson';
@@ -12,6 +13,7 @@ import { PageProvider } from '../../../state/page/use-page';
 import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
 import { offersClient } from '../../../ui/client/offers-client';
 import { Button, Check, Select } from '../../../ui/controls';
+import { late } from '../../../ui/late/late';
 import { useRoom } from '../../../ui/layout/use-room';
 import { IsSpoken } from '../../course/ui/picture/stop-headline';
 import { progressIn } from '../../course/ui/picture/stretch-player';
@@ -23,6 +25,11 @@ import { type Staged, stageLines } from '../model/stage-lines';
 import { AddStops } from './add-stops';
 import { HistoryField } from './history-field';
 import { changeStop, useEditing } from './use-editing';
+
+const ChartTools = late(async (page) => {
+  const [tools] = await Promise.all([import('./chart-tools'), loadExperimentTexts(page.getState().language)]);
+  return tools.ChartTools;
+}, Fragment);
 
 /** In design units. */
 const slideWidth = 1280;
@@ -125,11 +132,17 @@ function Tools({ stop, isTurned, turn }: ToolsProps): JSX.Element {
       {stop.history !== undefined && (
         <HistoryField history={stop.history} onChange={(history) => restage({ ...stop, history })} />
       )}
-      <AddStops
-        moment={
-          stop.hasNoRun ? null : { progress, now: moment, shown: stretch, last: stretchOf(stop, stop.kind !== 'break') }
-        }
-      />
+      {stop.chart ? (
+        <ChartTools spec={stop.chart.spec} isVote={stop.kind === 'predict'} />
+      ) : (
+        <AddStops
+          moment={
+            stop.hasNoRun
+              ? null
+              : { progress, now: moment, shown: stretch, last: stretchOf(stop, stop.kind !== 'break') }
+          }
+        />
+      )}
     </div>
   );
 }

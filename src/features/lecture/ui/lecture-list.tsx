@@ -13,6 +13,7 @@ import { takeFiles } from '../../../ui/files/choose-file';
 import { useOpenFiles } from '../../../ui/files/use-open-files';
 import { PlaceLink } from '../../course/ui/around/links';
 import { lectureOf, performSource } from '../model/open-lecture';
+import { chartProblem } from './chart-problem';
 import { droppedFiles, isPicture } from './dropped-files';
 import { beginLecture, beginWithPdf } from './lecture-actions';
 import { readLectureFile } from './lecture-file';
@@ -44,7 +45,10 @@ export function LectureList(): JSX.Element {
     if (lesson?.ok) droppedFiles.setState({ pictures: beside.filter(isPicture) });
     const refusal = lesson === null ? { id: 'own-rule.consent.refused', values: {} } : null;
     setUnread(read?.ok ? refusal : (read?.problem ?? { id: 'share.unreadable', values: { name: file.name } }));
-    setProblem(lesson && (lesson.ok ? beginLecture(desk, lectureOf(lesson.value)) : lesson.problem));
+    if (!lesson?.ok) return setProblem(lesson?.problem ?? null);
+    // Without a network, the stop itself checks its chart later.
+    const wrongChart = await chartProblem(lesson.value, desk.library, language).catch(() => null);
+    setProblem(wrongChart ?? beginLecture(desk, lectureOf(lesson.value)));
   };
   const pdfStatus = usePdfFile((pdf) => {
     setProblem(beginWithPdf(desk, pdf));

@@ -1,4 +1,4 @@
-import { type JSX, useMemo, useState } from 'react';
+import { type JSX, useCallback, useMemo, useState } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import { titleOf } from '../../../engine/lessons/lesson-text';
 import type { PerformedLesson } from '../../../engine/lessons/perform-lesson';
@@ -8,12 +8,14 @@ import { moveToStop } from '../../../state/page/open-link';
 import type { RouteTo } from '../../../state/page/route';
 import { usePage } from '../../../state/page/use-page';
 import { Button, Notice } from '../../../ui/controls';
+import { useLoaded } from '../../../ui/late/use-loaded';
 import { useHeading } from '../../../ui/screen/use-heading';
 import { Sheet } from '../../course/ui/around/links';
 import { LessonView } from '../../course/ui/lesson-view';
 import { useFollow } from '../../course/ui/use-course';
 import { unpackLecture } from '../model/lecture-link';
 import { lectureFile, lectureOf, performSource } from '../model/open-lecture';
+import { chartProblem } from './chart-problem';
 import { packedLecture } from './held-lectures';
 import { beginLecture, beginWithPdf } from './lecture-actions';
 import { NoteList } from './note-list';
@@ -53,6 +55,10 @@ function Opened({ lesson, code, stop }: Place & { readonly lesson: PerformedLess
   const desk = useDesk();
   const follow = useFollow();
   const [problem, setProblem] = useState<Diagnostic | null>(null);
+  const { library, main } = desk;
+  const wrongChart = useLoaded(
+    useCallback(() => chartProblem(lesson, library, main.getState().language), [lesson, library, main]),
+  ).data;
   useHeading(
     titleOf(
       lesson,
@@ -71,7 +77,7 @@ function Opened({ lesson, code, stop }: Place & { readonly lesson: PerformedLess
       </Button>
       {lesson.pdf !== undefined && !isOneFile() && <PdfChoice label={t('lecture.pdf.own')} />}
       <PdfNotice status={pdfStatus} />
-      <ProblemLine problem={problem} about="file" />
+      <ProblemLine problem={problem ?? wrongChart} about="file" />
       <NoteList notes={lesson.notes} />
     </>
   );

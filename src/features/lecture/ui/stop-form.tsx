@@ -45,7 +45,7 @@ export function StopForm({ stop }: { readonly stop: PerformedStop }): JSX.Elemen
         kept={inOneLine}
         placeholder={keyPoints?.title}
       />
-      {stop.kind === 'predict' && stop.hasNoRun && <PageChoice page={stop.page} />}
+      {stop.kind === 'predict' && stop.hasNoRun && !stop.chart && <PageChoice page={stop.page} />}
       {hasChoices && <Options stop={stop} />}
       {stop.kind === 'slide' ? (
         <MarkdownField {...field('slide', blocks, (typed) => ({ blocks: typed }))} hasLines />

@@ -2,6 +2,7 @@ import { type JSX, useId, useReducer } from 'react';
 import { useWords } from '../../../../engine/i18n/use-words';
 import { headlinePhrases } from '../../../../engine/lessons/lesson';
 import { letterOf, textOf } from '../../../../engine/lessons/lesson-text';
+import { hasPicture } from '../../../../engine/lessons/position';
 import { voteLine } from '../../../../engine/lessons/vote-line';
 import { PageProvider, usePage } from '../../../../state/page/use-page';
 import { Button } from '../../../../ui/controls';
@@ -45,7 +46,7 @@ export function HomeworkStop(props: OwnStopProps): JSX.Element {
               </p>
             )}
           </header>
-          {!stop.hasNoRun && (
+          {hasPicture(stop) && (
             <div className="homework-picture">
               <ResetLabel value="study.answerAgain">
                 <StopPicture stop={stop} isTurned={isTurned} line={line} kind={kind} reset={reset} />
@@ -57,7 +58,7 @@ export function HomeworkStop(props: OwnStopProps): JSX.Element {
             {isHandedIn && <Prose blocks={textOf(own.stop, language).afterwards} />}
             <footer>
               {children}
-              {isHandedIn && !stop.hasNoRun && (
+              {isHandedIn && hasPicture(stop) && (
                 <Button data-testid="study-turn" onClick={turn}>
                   {t(showsQuestion ? 'study.answerAgain' : 'study.questionAgain')}
                 </Button>

@@ -1,17 +1,13 @@
 import { textOf } from '../../../../engine/lessons/lesson-text';
-import type { Shown } from '../../../../state/page/study-player';
 import type { OwnVote } from '../../../practice/model/exercise';
 import type { PrintedStops } from '../../../practice/ui/own/ports';
 import { planHandout } from '../lesson/handout-plan';
-import { loadPrintedParts, PrintedStop } from '../lesson/printed-lesson';
+import { loadPrintedParts, PrintedStop, type PrintOptions } from '../lesson/printed-lesson';
 import { Prose } from '../lesson/prose';
 import { OwnProse, OwnText } from './own-text';
 
 /** A teacher's own tasks as the handout of their lecture would ask them, and their answers. */
-export async function loadPrintedStops(
-  all: readonly OwnVote[],
-  manner: Pick<Shown, 'language' | 'clock'>,
-): Promise<PrintedStops> {
+export async function loadPrintedStops(all: readonly OwnVote[], manner: PrintOptions): Promise<PrintedStops> {
   const stops = all.map(({ stop }) => stop);
   const questions = planHandout(stops, false).questions.map((planned) => ({
     ...planned,

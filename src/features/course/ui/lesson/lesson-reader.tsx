@@ -14,7 +14,7 @@ import { useWords } from '../../../../engine/i18n/use-words';
 import type { Link } from '../../../../engine/lessons/lesson';
 import { projected, textOf, titleOf } from '../../../../engine/lessons/lesson-text';
 import type { PerformedLesson, PerformedStop } from '../../../../engine/lessons/perform-lesson';
-import { isAsking, isTask, stopsInSight } from '../../../../engine/lessons/position';
+import { hasPicture, isAsking, isTask, stopsInSight } from '../../../../engine/lessons/position';
 import { factsOfView } from '../../../../engine/story/view-facts';
 import { PageProvider, usePage } from '../../../../state/page/use-page';
 import { useMeasures } from '../../../../ui/layout/measures';
@@ -47,6 +47,9 @@ export interface LessonReaderProps {
   readonly children?: ReactNode;
 }
 
+/** By the route of a stop with a chart. A reader who comes back from the run of a dot must find the dots again. */
+const choicesAtChart = new WeakMap<object, Readonly<Record<number, Choice | undefined>>>();
+
 /** The text scrolls, the picture stays, and the run follows the text. */
 export function LessonReader(props: LessonReaderProps): JSX.Element {
   const { lesson, stop, moveTo, follow, caption, tools, children } = props;
@@ -55,7 +58,9 @@ export function LessonReader(props: LessonReaderProps): JSX.Element {
   const pinned = useMemo(() => pinnedPicture(measures), [measures]);
   const t = useWords();
   const language = usePage((page) => page.language);
-  const [choices, setChoices] = useState<Readonly<Record<number, Choice | undefined>>>({});
+  const route = usePage((page) => page.where.route);
+  const [choices, setChoices] = useState(choicesAtChart.get(route) ?? {});
+  if (lesson.stops[stop]?.chart) choicesAtChart.set(route, choices);
   const [solved, setSolved] = useState<readonly PerformedStop[]>([]);
   const solve = useCallback(
     (task: PerformedStop) => setSolved((all) => (all.includes(task) ? all : [...all, task])),
@@ -98,7 +103,7 @@ export function LessonReader(props: LessonReaderProps): JSX.Element {
     >
       <ToText />
       <PagesAhead lesson={lesson} at={stop} />
-      {present?.hasNoRun && (
+      {present && !hasPicture(present) && (
         <div className="lesson-slide" inert>
           {present.page !== undefined ? (
             <PdfPage pdf={lesson.pdf} page={present.page} />
@@ -107,7 +112,7 @@ export function LessonReader(props: LessonReaderProps): JSX.Element {
           )}
         </div>
       )}
-      {present && !present.hasNoRun && (
+      {present && hasPicture(present) && (
         <OnGoalReached value={solve}>
           <Picture
             stop={present}
@@ -147,7 +152,7 @@ export function LessonReader(props: LessonReaderProps): JSX.Element {
             >
               <StopSection stop={each} choice={choices[i]} choose={(choice) => choose(i, choice)} />
               {each.page !== undefined && <PdfText pdf={lesson.pdf} page={each.page} />}
-              {!each.hasNoRun && <ToPicture />}
+              {hasPicture(each) && <ToPicture />}
             </section>
             {isInline && <div className="lesson-slot">{i === shown && picture}</div>}
           </ResponsesContext>

@@ -6,6 +6,7 @@ import { answerOf, headingOf, letterOf, textOf, titleOf } from '../../../../engi
 import type { PerformedLesson } from '../../../../engine/lessons/perform-lesson';
 import { isEmbedded } from '../../../../engine/lessons/pictures';
 import { phrasesOfStop } from '../../../../engine/lessons/stop-text';
+import type { Registry } from '../../../../engine/runs/registry';
 import { usePage } from '../../../../state/page/use-page';
 import type { JudgedHistory } from '../../../../ui/history/judged-history';
 import { usePrint } from '../../../../ui/hooks/use-print';
@@ -17,11 +18,13 @@ import { loadStretches, type PrintedStretches } from './printed-stretch';
 import { HeadingText, Phrases, Prose } from './prose';
 import { SourceList } from './source-list';
 
+export type PrintOptions = Parameters<typeof loadStretches>[1] & { readonly registry: Registry };
+
 /** Loads and draws all that the handout shows, except the pages of a PDF. The component opens the print dialog. */
 export async function loadHandout(
   lesson: PerformedLesson,
   hasAnswers: boolean,
-  options: Parameters<typeof loadStretches>[1],
+  options: PrintOptions,
 ): Promise<ComponentType<Pick<PrintedLessonProps, 'pages' | 'done'>>> {
   const plan = planHandout(lesson.stops, hasAnswers);
   const parts = await loadPrintedParts(lesson.stops, plan, options);
@@ -32,20 +35,29 @@ export async function loadHandout(
 export async function loadPrintedParts(
   stops: PerformedLesson['stops'],
   plan: HandoutPlan,
-  options: Parameters<typeof loadStretches>[1],
-): Promise<Pick<PrintedLessonProps, 'stretches' | 'History'>> {
-  const [stretches, History] = await Promise.all([
+  options: PrintOptions,
+): Promise<Pick<PrintedLessonProps, 'stretches' | 'History' | 'charts'>> {
+  const [stretches, History, charts] = await Promise.all([
     loadStretches(plan, options),
     loadHistory(stops),
+    loadCharts([...plan.questions, ...plan.rest], options),
     loadMaterial(stops),
   ]);
-  return { stretches, History };
+  return { stretches, History, charts };
 }
 
 const loadHistory = async (stops: PerformedLesson['stops']): Promise<typeof JudgedHistory | null> =>
   stops.some(({ history }) => history !== undefined)
     ? (await import('../../../../ui/history/judged-history')).JudgedHistory
     : null;
+
+const loadCharts = async (
+  stops: readonly PlannedStop[],
+  options: PrintOptions,
+): Promise<PrintedLessonProps['charts']> =>
+  stops.some(({ stop }) => stop.chart)
+    ? (await import('./printed-charts')).loadPrintedCharts(stops, options.registry, options.language)
+    : new Map();
 
 /** The print dialog waits for no formula and no picture. */
 function loadMaterial(stops: PerformedLesson['stops']): Promise<unknown> {
@@ -61,18 +73,20 @@ interface PrintedLessonProps {
   readonly pages: PrintedPages;
   readonly History: typeof JudgedHistory | null;
   readonly stretches: PrintedStretches;
+  /** By the position of their stop. */
+  readonly charts: ReadonlyMap<number, JSX.Element>;
   readonly lesson: PerformedLesson;
   readonly plan: HandoutPlan;
   done(): void;
 }
 
-function PrintedLesson({ lesson, pages, stretches, History, plan, done }: PrintedLessonProps): JSX.Element {
+function PrintedLesson({ lesson, plan, done, ...parts }: PrintedLessonProps): JSX.Element {
   const language = usePage((page) => page.language);
   const t = useWords();
   usePrint(done);
   const { questions, rest } = plan;
   const printed = (planned: PlannedStop): JSX.Element => (
-    <PrintedStop key={planned.index} planned={planned} pages={pages} stretches={stretches} History={History} />
+    <PrintedStop key={planned.index} planned={planned} {...parts} />
   );
   return createPortal(
     <div className="study-printed lesson-printed" data-testid="lesson-printed">
@@ -86,11 +100,11 @@ function PrintedLesson({ lesson, pages, stretches, History, plan, done }: Printe
   );
 }
 
-interface PrintedStopProps extends Pick<PrintedLessonProps, 'History' | 'pages' | 'stretches'> {
+interface PrintedStopProps extends Pick<PrintedLessonProps, 'History' | 'charts' | 'pages' | 'stretches'> {
   readonly planned: PlannedStop;
 }
 
-export function PrintedStop({ planned, pages, stretches, History }: PrintedStopProps): JSX.Element {
+export function PrintedStop({ planned, pages, stretches, History, charts }: PrintedStopProps): JSX.Element {
   const { stop, index, isRevealed, startsPage } = planned;
   const [first, second] = planned.stretches.map((each) => stretches.get(each));
   const t = useWords();
@@ -117,6 +131,7 @@ export function PrintedStop({ planned, pages, stretches, History }: PrintedStopP
       <Prose blocks={blocks} />
       {kind === 'break' && choice(0)}
       {history !== undefined && History && <History text={history} room={440} isSealed={!isRevealed} />}
+      {charts.get(index)}
       {first}
       {kind === 'break' ? choice(1) : choices.map((_, i) => choice(i))}
       {isRevealed && kind === 'predict' && <strong>{answerOf(stop, t)}</strong>}

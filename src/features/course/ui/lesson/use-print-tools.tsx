@@ -16,12 +16,12 @@ export function usePrintTools(lesson: PerformedLesson): {
   const [printed, print] = useState<JSX.Element | null>(null);
   const language = usePage((page) => page.language);
   const { whenLoaded } = useWhenLoaded();
-  const { clock } = useCourse();
+  const { clock, loadedRegistry } = useCourse();
   const { progress, loadPages } = usePagePrinter(lesson);
   const done = useCallback(() => print(null), []);
   const start = (hasAnswers: boolean): void => {
     const handout = import('./printed-lesson').then(({ loadHandout }) =>
-      loadHandout(lesson, hasAnswers, { language, clock }),
+      loadHandout(lesson, hasAnswers, { language, clock, registry: loadedRegistry() }),
     );
     whenLoaded(Promise.all([handout, loadPages()]), ([Handout, pages]) => print(<Handout pages={pages} done={done} />));
   };

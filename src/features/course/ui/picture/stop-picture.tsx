@@ -1,4 +1,4 @@
-import { type CSSProperties, type JSX, useLayoutEffect, useMemo, useRef } from 'react';
+import { type CSSProperties, Fragment, type JSX, useLayoutEffect, useMemo, useRef } from 'react';
 import { useWords } from '../../../../engine/i18n/use-words';
 import type { Block } from '../../../../engine/lessons/lesson';
 import { textOf } from '../../../../engine/lessons/lesson-text';
@@ -59,10 +59,13 @@ export interface StopPictureProps {
 const besideView: StageRoom = { width: 680 };
 
 const StopHistory = late(async () => (await import('./stop-history')).StopHistory);
+/** With a frame, it loads only for a stop that has a chart. */
+const StopChart = late(async () => (await import('./stop-chart')).StopChart, Fragment);
 
 /** The headline of a stop and its live picture. It needs the page of `useStopPage` around it. */
 export function StopPicture(props: StopPictureProps): JSX.Element {
-  const { history } = props.stop;
+  const { history, chart } = props.stop;
+  if (chart) return <StopChart key={chart.spec.id} {...props} spec={chart.spec} />;
   return history === undefined ? <RunPicture {...props} /> : <StopHistory key={history} {...props} history={history} />;
 }
 

@@ -17,6 +17,7 @@ import { useCourse } from '../use-course';
 import { givesAnswerAway } from './gives-answer-away';
 import { LessonBar, type Tool } from './lesson-bar';
 import { notesAt } from './notes-at';
+import { OnChartDone } from './on-chart-done';
 import { PausedSign } from './paused-sign';
 import { type Press, wayOf } from './presses';
 import { TakeKeys } from './shown-run';
@@ -111,10 +112,11 @@ export function LessonTalk(props: LessonTalkProps): JSX.Element {
     () => (runs.length === 1 ? follow?.(front.getState().first, headlineWaits) : undefined),
     [runs, front, follow, headlineWaits],
   );
-  useEffect(
-    () => front.setState({ cover: notesAt(lesson, { stop: at, isTurned }, language, t) }),
-    [front, lesson, at, isTurned, language, t],
-  );
+  const [withResults, setWithResults] = useState<PerformedStop | null>(null);
+  useEffect(() => {
+    const stops = lesson.stops.map((each) => (each.chart && each.chart === withResults?.chart ? withResults : each));
+    front.setState({ cover: notesAt({ ...lesson, stops }, { stop: at, isTurned }, language, t) });
+  }, [front, lesson, withResults, at, isTurned, language, t]);
   useLayoutEffect(() => {
     document.body.toggleAttribute('data-talk', true);
     return () => document.body.removeAttribute('data-talk');
@@ -131,13 +133,15 @@ export function LessonTalk(props: LessonTalkProps): JSX.Element {
         <PresenterFrame walk={walk} bar={(openNotes) => <LessonBar {...{ walk, tools, openNotes }} />}>
           <TakeKeys value={takeKeys}>
             <HeadlineWaits value={headlineWaits}>
-              <Slide
-                {...{ lesson, position, stop }}
-                isFull={isFull}
-                openJump={openJump}
-                audience={{ ...audience, head }}
-                reset={() => make('showResult')}
-              />
+              <OnChartDone value={setWithResults}>
+                <Slide
+                  {...{ lesson, position, stop }}
+                  isFull={isFull}
+                  openJump={openJump}
+                  audience={{ ...audience, head }}
+                  reset={() => make('showResult')}
+                />
+              </OnChartDone>
             </HeadlineWaits>
           </TakeKeys>
         </PresenterFrame>

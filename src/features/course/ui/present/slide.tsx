@@ -4,7 +4,7 @@ import { unquoted } from '../../../../engine/lessons/blocks';
 import { type Block, isPageSlide } from '../../../../engine/lessons/lesson';
 import { letterOf, projected, textOf, titleOf } from '../../../../engine/lessons/lesson-text';
 import type { PerformedStop } from '../../../../engine/lessons/perform-lesson';
-import { positionAfter, stretchOf } from '../../../../engine/lessons/position';
+import { hasPicture, positionAfter, stretchOf } from '../../../../engine/lessons/position';
 import { isVoteLine, voteLine } from '../../../../engine/lessons/vote-line';
 import { factsOfView } from '../../../../engine/story/view-facts';
 import { usePage } from '../../../../state/page/use-page';
@@ -140,7 +140,7 @@ function Body({ lesson, position: { isTurned }, stop, audience, isFull, reset }:
   const stageHeight = factsOfView(stop.picture).isTimeLine
     ? undefined
     : stageHeights[hasRemark ? 'aboveRemark' : 'alone'];
-  const isText = stop.kind === 'remember' || stop.hasNoRun;
+  const isText = stop.kind === 'remember' || !hasPicture(stop);
   if (!isText && !isFull && [...blocks, ...afterwards].some(({ type }) => type === 'quote'))
     return (
       <>

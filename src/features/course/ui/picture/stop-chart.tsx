@@ -1,0 +1,87 @@
+import { type CSSProperties, type JSX, use, useEffect, useState } from 'react';
+import type { ProtocolEntry } from '../../../../engine/contract/entry';
+import type { ChartDot } from '../../../../engine/experiments/chart-data';
+import type { ChartSpec } from '../../../../engine/experiments/chart-spec';
+import { useWords } from '../../../../engine/i18n/use-words';
+import { instant } from '../../../../engine/kernel/ids';
+import { withResults } from '../../../../engine/lessons/charts-as-text';
+import { headlinePhrases } from '../../../../engine/lessons/lesson';
+import { textOf } from '../../../../engine/lessons/lesson-text';
+import { isAsking } from '../../../../engine/lessons/position';
+import { presenting } from '../../../../state/page/talk/presenting';
+import { usePage } from '../../../../state/page/use-page';
+import { DotChart } from '../../../../ui/chart/dot-chart';
+import { loadChart } from '../../../../ui/chart/load-chart';
+import { useChart } from '../../../../ui/chart/use-chart';
+import { Notice } from '../../../../ui/controls';
+import { useWhenLoaded } from '../../../../ui/late/use-when-loaded';
+import { Phrases } from '../lesson/prose';
+import { OnChartDone } from '../present/on-chart-done';
+import { useCourse } from '../use-course';
+import styles from './stop-chart.css?url';
+import { StopLine } from './stop-line';
+import type { StopPictureProps } from './stop-picture';
+import { stopWidths } from './stop-stage';
+
+interface StopChartProps extends Pick<StopPictureProps, 'stop' | 'isTurned' | 'kind' | 'line' | 'room'> {
+  readonly spec: ChartSpec;
+}
+
+/** The picture of a stop that has a chart. An open prediction hides the results, but computes them, so that they come with the answer. */
+export function StopChart({ stop, spec, isTurned, kind, line = [], room }: StopChartProps): JSX.Element {
+  const t = useWords();
+  const { main } = useCourse();
+  const language = usePage((page) => page.language);
+  const entries = useEntries(spec);
+  const state = useChart(spec, entries);
+  const chart = state.status === 'drawn' ? state.chart : null;
+  const isSealed = isAsking(stop, isTurned);
+  const onDone = use(OnChartDone);
+  useEffect(() => {
+    if (chart?.headline) onDone?.(withResults(stop, chart, t));
+  }, [onDone, stop, chart, t]);
+  const watch = (dot: ChartDot): void => {
+    const { route } = main.getState().where;
+    if (presenting.get().isOn) presenting.setDetour({ route, isTurned, playhead: instant(0) });
+  };
+  return (
+    <div
+      className="story stop-picture stop-chart"
+      style={{ '--width': (kind === 'projector' ? room?.width : undefined) ?? stopWidths[kind] } as CSSProperties}
+      data-kind={kind}
+      data-sealed={isSealed || undefined}
+      data-testid="stop-picture"
+    >
+      <link rel="stylesheet" href={styles} precedence="late" />
+      <header className="stop-headline" data-progress="arrived">
+        <h2 data-testid="stop-headline">
+          <span>
+            <Phrases phrases={headlinePhrases(textOf(stop, language))} />
+          </span>
+        </h2>
+        <div className="stop-chart-words">
+          <p role="status" data-testid="stop-result">
+            {!isSealed && chart?.headline && (
+              <>
+                <strong>{t(chart.headline)}</strong> {line.length === 0 && t(chart.reason)}
+              </>
+            )}
+          </p>
+          {line.length > 0 && <StopLine blocks={line} />}
+        </div>
+      </header>
+      {state.status === 'refused' && <Notice tone="error">{t(state.problem)}</Notice>}
+      {chart && <DotChart chart={chart} isHidden={isSealed} onDot={watch} />}
+    </div>
+  );
+}
+
+/** The protocols of a chart, once they have loaded. The rest of the lesson does not wait for them. */
+function useEntries({ id }: ChartSpec): readonly ProtocolEntry[] | null {
+  const { main, loadedRegistry } = useCourse();
+  const { whenLoaded } = useWhenLoaded();
+  const [entries, setEntries] = useState<readonly ProtocolEntry[] | null>(null);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: another experiment gets a new component
+  useEffect(() => whenLoaded(loadChart({ id }, loadedRegistry(), main.getState().language), setEntries), []);
+  return entries;
+}
