@@ -35,7 +35,10 @@ it('a vote keeps its chart in the editor, on the phones of a class and in homewo
   expect(performed(text).stops[0]).toMatchObject({ kind: 'predict', answer: 1, chart: { spec } });
   expect(performed(publicText(lesson)).stops[0]).toMatchObject({ answer: null, chart: { spec } });
   const [{ task }] = homeworkVotes(text, library).value;
-  expect(poseOwnTask(task, library, '', newStepCount()).value.own.asked).toMatchObject({ answer: null, chart: { spec } });
+  expect(poseOwnTask(task, library, '', newStepCount()).value.own.asked).toMatchObject({
+    answer: null,
+    chart: { spec },
+  });
 });
 
 it('the stop after a chart goes on in the run before it', () => {
@@ -68,7 +71,9 @@ it.each([
 it('lesson prints the results of a chart after its answer', async () => {
   const file = join(folderWith({ 'own.md': vote('chart experiment=random-faults&variant=raft') }), 'own.md');
   const { stops } = JSON.parse((await answerTo(['lesson', file, '--format', 'json'])).output);
-  expect(stops).toEqual([{ id: null, kind: 'predict', text: expect.stringMatching(/Because\.\n\n\d+ faults.*- OK: \d+/s) }]);
+  expect(stops).toEqual([
+    { id: null, kind: 'predict', text: expect.stringMatching(/Because\.\n\n\d+ faults.*- OK: \d+/s) },
+  ]);
 });
 
 const shipped = (id) => shippedLessons().find((lesson) => lesson.id === id);

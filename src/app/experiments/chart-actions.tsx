@@ -49,6 +49,9 @@ export function ChartActions(props: ChartActionsProps): JSX.Element {
           {t(hasMost ? 'experiments.page.most' : 'experiments.page.more')}
         </Button>
       )}
+      <Button data-testid="add-to-lecture" onClick={() => openDialog('lecture')}>
+        {t('story.addToLecture')}
+      </Button>
       <Button data-testid="export-chart" onClick={() => openDialog('export')}>
         {t('story.export')}
       </Button>

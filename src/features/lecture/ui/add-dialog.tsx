@@ -1,4 +1,5 @@
 import { type FormEvent, type JSX, useState } from 'react';
+import type { ChartSpec } from '../../../engine/experiments/chart-spec';
 import { useWords } from '../../../engine/i18n/use-words';
 import { instant } from '../../../engine/kernel/ids';
 import { slice } from '../../../engine/kernel/vector';
@@ -15,10 +16,12 @@ import { isChanged, sharedSteps } from '../../../state/player/branches/branches'
 import type { PlayerState } from '../../../state/player/contract';
 import { toldRun } from '../../../state/player/story/told-run';
 import { useShownView } from '../../../ui/band/shown-view';
+import { specAt } from '../../../ui/chart/chart-route';
 import { offersClient } from '../../../ui/client/offers-client';
 import { Button, Field, Select } from '../../../ui/controls';
 import { Dialog } from '../../../ui/controls/dialog';
-import { defaultHeadline, type Moment, pairStop, stretchUpTo, watchStop } from '../model/new-stops';
+import type { LectureStop } from '../model/lecture';
+import { chartStop, defaultHeadline, type Moment, pairStop, stretchUpTo, watchStop } from '../model/new-stops';
 import { addStop, beginLecture } from './lecture-actions';
 import { newestFirst } from './lecture-store';
 import { ProblemLine } from './problem-line';
@@ -35,36 +38,66 @@ function presentStretch(state: PlayerState): Stretch {
   return stretchUpTo(state, state.playhead > from ? from : instant(0));
 }
 
-const fresh: string = '';
-
-/** Adds the run of the page to a lecture, or both runs if there are two. */
+/** Adds the chart or the run of the page to a lecture. */
 export function AddDialog(): JSX.Element {
+  const route = usePage(({ where }) => where.route);
+  const spec = route.screen === 'experiment' ? specAt(route) : null;
+  return spec?.ok ? <AddChart spec={spec.value} /> : <AddRun />;
+}
+
+/** Its title is the question. The stop computes the headline, so the lecture stores no result. */
+function AddChart({ spec }: { readonly spec: ChartSpec }): JSX.Element {
+  const t = useWords();
+  return (
+    <AddForm
+      about={t('experiments.stop.about')}
+      firstHeadline={() => t(`experiments.${spec.id}.question`)}
+      stopWith={(headline) => chartStop(spec, headline)}
+    />
+  );
+}
+
+/** Adds both runs if there are two. */
+function AddRun(): JSX.Element {
   const t = useWords();
   const desk = useDesk();
-  const language = usePage((page) => page.language);
   const view = withSheet(useShownView(), useChosenSheet());
   const isPanelOpen = useIsCrashPanelOpen();
   const [runs] = useState(() => runsOf(desk.main.getState()).map((run) => run.getState()));
   const [[stretch, second]] = useState(() => runs.map(presentStretch) as [Stretch, Stretch?]);
-  const lectures = new Map(newestFirst(desk.store.getState()));
-  const edited = desk.main.getState().editing?.id ?? fresh;
-  const [id, setId] = useState(lectures.has(edited) ? edited : ([...lectures.keys()][0] ?? fresh));
-  const [headline, setHeadline] = useState(() => defaultHeadline(stretch, t));
-  const [problem, setProblem] = useState<Diagnostic | null>(null);
-  const add = (event: FormEvent): void => {
-    event.preventDefault();
+  const stopWith = (headline: string): LectureStop => {
     // The crash points hide the view.
     const picture = isPanelOpen && !second ? 'disks' : view;
     const hasClient = !second && !runs[0]?.isWorkbench && offersClient(stretch.entry);
     const moment: Moment = { stretch, picture, hasClient };
-    const stop = second
-      ? pairStop(
-          moment,
-          second,
-          headline,
-          runs.map(({ title }) => title),
-        )
-      : watchStop(moment, headline);
+    const names = runs.map(({ title }) => title);
+    return second ? pairStop(moment, second, headline, names) : watchStop(moment, headline);
+  };
+  return (
+    <AddForm about={t('lecture.dialog.about')} firstHeadline={() => defaultHeadline(stretch, t)} stopWith={stopWith} />
+  );
+}
+
+interface AddFormProps {
+  readonly about: string;
+  firstHeadline(): string;
+  stopWith(headline: string): LectureStop;
+}
+
+const fresh: string = '';
+
+function AddForm({ about, firstHeadline, stopWith }: AddFormProps): JSX.Element {
+  const t = useWords();
+  const desk = useDesk();
+  const language = usePage((page) => page.language);
+  const lectures = new Map(newestFirst(desk.store.getState()));
+  const edited = desk.main.getState().editing?.id ?? fresh;
+  const [id, setId] = useState(lectures.has(edited) ? edited : ([...lectures.keys()][0] ?? fresh));
+  const [headline, setHeadline] = useState(firstHeadline);
+  const [problem, setProblem] = useState<Diagnostic | null>(null);
+  const add = (event: FormEvent): void => {
+    event.preventDefault();
+    const stop = stopWith(headline);
     setProblem(
       id === fresh
         ? beginLecture(desk, { title: { en: t('lecture.untitled') }, stops: [stop] })
@@ -78,7 +111,7 @@ export function AddDialog(): JSX.Element {
   return (
     <Dialog id="lecture" title={t('story.addToLecture')}>
       <form className="lecture-form" onSubmit={add}>
-        <p>{t('lecture.dialog.about')}</p>
+        <p>{about}</p>
         <Field label={t('lecture.dialog.which')}>
           <Select value={id} values={[...lectures.keys(), fresh]} say={nameOf} choose={(each: string) => setId(each)} />
         </Field>

@@ -1,7 +1,7 @@
 import type { JSX } from 'react';
 import { type ChartSpec, variantIn } from '../../../engine/experiments/chart-spec';
 import { useWords } from '../../../engine/i18n/use-words';
-import { playRoute } from '../../../state/page/route';
+import { chartRoute } from '../../../ui/chart/chart-route';
 import { Button } from '../../../ui/controls';
 import { chartVote } from '../model/new-stops';
 import { AddStops } from './add-stops';
@@ -21,7 +21,7 @@ export function ChartTools({ spec, isVote }: ChartToolsProps): JSX.Element {
   const question = t(`experiments.${spec.id}.question`);
   const variant = spec.setup === null ? variantIn(spec) : null;
   const details = [
-    ...(variant === null ? [] : [t(`experiments.stop.variant.${variant}`)]),
+    ...(variant === null ? [] : [t(`experiments.page.variant.${spec.id === 'distance' ? 'pair.' : ''}${variant}`)]),
     ...(spec.setup === null ? [] : [t('experiments.stop.setup')]),
     ...(spec.added.length === 0 ? [] : [t('experiments.stop.rows', { rows: spec.added.join(', ') })]),
   ];
@@ -31,7 +31,7 @@ export function ChartTools({ spec, isVote }: ChartToolsProps): JSX.Element {
       <div className="course-row">
         <strong>{t('experiments.stop.chart')}</strong>
         <span data-testid="lecture-chart">{[question, ...details].join(' · ')}</span>
-        <Button data-testid="lecture-open-chart" onClick={() => main.getState().navigate(playRoute)}>
+        <Button data-testid="lecture-open-chart" onClick={() => main.getState().navigate(chartRoute(spec))}>
           {t('experiments.stop.open')}
         </Button>
       </div>

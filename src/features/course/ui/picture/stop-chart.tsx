@@ -2,6 +2,8 @@ import { type CSSProperties, type JSX, use, useEffect, useState } from 'react';
 import type { ProtocolEntry } from '../../../../engine/contract/entry';
 import type { ChartDot } from '../../../../engine/experiments/chart-data';
 import type { ChartSpec } from '../../../../engine/experiments/chart-spec';
+import { experiments, scenarioOf } from '../../../../engine/experiments/run-chart';
+import { useSpokenLanguages } from '../../../../engine/i18n/use-spoken-languages';
 import { useWords } from '../../../../engine/i18n/use-words';
 import { instant } from '../../../../engine/kernel/ids';
 import { withResults } from '../../../../engine/lessons/charts-as-text';
@@ -10,10 +12,13 @@ import { textOf } from '../../../../engine/lessons/lesson-text';
 import { isAsking } from '../../../../engine/lessons/position';
 import { presenting } from '../../../../state/page/talk/presenting';
 import { usePage } from '../../../../state/page/use-page';
+import { titlesOf } from '../../../../ui/builder/titles-of';
 import { DotChart } from '../../../../ui/chart/dot-chart';
 import { loadChart } from '../../../../ui/chart/load-chart';
-import { useChart } from '../../../../ui/chart/use-chart';
+import { dotTitle, playDot } from '../../../../ui/chart/play-dot';
+import { type ChartState, useChart } from '../../../../ui/chart/use-chart';
 import { Notice } from '../../../../ui/controls';
+import { inParts } from '../../../../ui/hooks/in-parts';
 import { useWhenLoaded } from '../../../../ui/late/use-when-loaded';
 import { Phrases } from '../lesson/prose';
 import { OnChartDone } from '../present/on-chart-done';
@@ -30,7 +35,6 @@ interface StopChartProps extends Pick<StopPictureProps, 'stop' | 'isTurned' | 'k
 /** The picture of a stop that has a chart. An open prediction hides the results, but computes them, so that they come with the answer. */
 export function StopChart({ stop, spec, isTurned, kind, line = [], room }: StopChartProps): JSX.Element {
   const t = useWords();
-  const { main } = useCourse();
   const language = usePage((page) => page.language);
   const entries = useEntries(spec);
   const state = useChart(spec, entries);
@@ -40,10 +44,7 @@ export function StopChart({ stop, spec, isTurned, kind, line = [], room }: StopC
   useEffect(() => {
     if (chart?.headline) onDone?.(withResults(stop, chart, t));
   }, [onDone, stop, chart, t]);
-  const watch = (dot: ChartDot): void => {
-    const { route } = main.getState().where;
-    if (presenting.get().isOn) presenting.setDetour({ route, isTurned, playhead: instant(0) });
-  };
+  const watch = useDotOpener(state, isTurned);
   return (
     <div
       className="story stop-picture stop-chart"
@@ -67,6 +68,9 @@ export function StopChart({ stop, spec, isTurned, kind, line = [], room }: StopC
               </>
             )}
           </p>
+          {!isSealed && chart && !chart.headline && (
+            <p>{t('experiments.page.progress', { done: chart.done, total: chart.total })}</p>
+          )}
           {line.length > 0 && <StopLine blocks={line} />}
         </div>
       </header>
@@ -84,4 +88,27 @@ function useEntries({ id }: ChartSpec): readonly ProtocolEntry[] | null {
   // biome-ignore lint/correctness/useExhaustiveDependencies: another experiment gets a new component
   useEffect(() => whenLoaded(loadChart({ id }, loadedRegistry(), main.getState().language), setEntries), []);
   return entries;
+}
+
+/** Plays the run of a dot on the main page. A talk returns to this slide afterwards. */
+function useDotOpener(state: ChartState, isTurned: boolean): (dot: ChartDot) => void {
+  const t = useWords();
+  const spoken = useSpokenLanguages();
+  const { main, loadOpenings } = useCourse();
+  const { whenLoaded } = useWhenLoaded();
+  return (dot) => {
+    if (state.status !== 'drawn') return;
+    const { chart, plan } = state;
+    const title = titlesOf(dotTitle(chart, dot), t, spoken);
+    // This introduces the protocols to the player of the main page.
+    const known = loadOpenings(experiments[plan.spec.id].protocols.map((protocol) => ({ protocol })));
+    whenLoaded(
+      known.then(() => inParts(scenarioOf(plan, dot, title))),
+      (parts) => {
+        const { route } = main.getState().where;
+        if (presenting.get().isOn) presenting.setDetour({ route, isTurned, playhead: instant(0) });
+        playDot(main, parts);
+      },
+    );
+  };
 }
