@@ -1,4 +1,5 @@
 import type { ComponentType } from 'react';
+import { loadLessonNoteTexts } from '../engine/i18n/load-lesson-note-texts';
 import { loadExportTexts } from '../engine/i18n/load-texts';
 import { CourseStyles } from '../features/course/ui/course-styles';
 import styles from '../features/lecture/ui/lecture.css?url';
@@ -12,8 +13,9 @@ import { shippedQuestions } from './study-files';
 
 /** What surrounds each view of the user's lectures. */
 export async function deskFrame(main: PageStore): Promise<ComponentType<FrameProps>> {
+  const { language } = main.getState();
   // The headline of a new stop names an act as a report does.
-  const [registry] = await Promise.all([loadProtocols(main), loadExportTexts(main.getState().language)]);
+  const [registry] = await Promise.all([loadProtocols(main), loadExportTexts(language), loadLessonNoteTexts(language)]);
   const desk: Desk = {
     store: await browserLectureStore(window),
     library: { ...registry, questions: shippedQuestions },

@@ -46,7 +46,7 @@ export async function lesson({ file, format, language }: LessonRequest): Promise
   if (wrongChart !== null) return refuseAt(language, wrongChart);
   const t = createTranslator(language);
   const notes = (shipped ? [] : notesOn(read.value, library)).map(({ about, line, found }) =>
-    t('cli.at', { file: source.source.file, line, column: 1, problem: t(`course.note.${about}`, { found }) }),
+    t('cli.at', { file: source.source.file, line, column: 1, problem: t(`lesson-notes.${about}`, { found }) }),
   );
   const written = finish(withChartsAsText(withHistoriesAsText(performed.value, t), library.entries, t));
   if (format === 'markdown') return done(lessonMarkdown(written, language, t), notes);

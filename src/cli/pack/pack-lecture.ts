@@ -40,7 +40,7 @@ export function packLectureText(text: string, beside: Beside, packing: Packing):
   const onLines = notes
     .filter(({ about }) => !['picture', 'hidden', 'setting'].includes(about))
     .map(({ about, line, found }) =>
-      words('cli.at', { file, line, column: 1, problem: words(`course.note.${about}`, { found }) }),
+      words('cli.at', { file, line, column: 1, problem: words(`lesson-notes.${about}`, { found }) }),
     );
   const warnings = warningsAbout(made.value, pdf && countPages(pdf)).map((each) => words(each));
   return {

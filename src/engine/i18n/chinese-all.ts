@@ -6,6 +6,7 @@ import crashPoints from './zh-CN/crash-points.json' with { type: 'json' };
 import experiments from './zh-CN/experiments.json' with { type: 'json' };
 import exportTexts from './zh-CN/export.json' with { type: 'json' };
 import keys from './zh-CN/keys.json' with { type: 'json' };
+import lessonNotes from './zh-CN/lesson-notes.json' with { type: 'json' };
 import network from './zh-CN/network.json' with { type: 'json' };
 import notation from './zh-CN/notation.json' with { type: 'json' };
 import rows from './zh-CN/rows.json' with { type: 'json' };
@@ -21,6 +22,7 @@ export const catalogue: Catalogue = {
   votes,
   notation,
   keys,
+  'lesson-notes': lessonNotes,
   network,
   experiments,
   cli,

@@ -3,6 +3,7 @@ import crashPoints from './en/crash-points.json' with { type: 'json' };
 import experiments from './en/experiments.json' with { type: 'json' };
 import exportTexts from './en/export.json' with { type: 'json' };
 import keys from './en/keys.json' with { type: 'json' };
+import lessonNotes from './en/lesson-notes.json' with { type: 'json' };
 import network from './en/network.json' with { type: 'json' };
 import notation from './en/notation.json' with { type: 'json' };
 import rows from './en/rows.json' with { type: 'json' };
@@ -21,6 +22,7 @@ export const catalogue: Catalogue = {
   votes,
   notation,
   keys,
+  'lesson-notes': lessonNotes,
   network,
   experiments,
   cli,

@@ -69,7 +69,7 @@ export interface Lesson extends LessonHead {
   readonly pdf?: string | undefined;
 }
 
-/** Tells the author that something is not shown as it was meant. The text `course.note.ABOUT` says why. */
+/** Tells the author that something is not shown as it was meant. The text `lesson-notes.ABOUT` says why. */
 export interface Note {
   readonly about:
     | 'text'

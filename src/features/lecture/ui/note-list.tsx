@@ -9,7 +9,7 @@ const mostOpen = 3;
 export function NoteList({ notes = [] }: { readonly notes: readonly Note[] | undefined }): JSX.Element | null {
   const t = useWords();
   const lines = new Set(
-    notes.map(({ about, line, found }) => t('lecture.note', { line, note: t(`course.note.${about}`, { found }) })),
+    notes.map(({ about, line, found }) => t('lecture.note', { line, note: t(`lesson-notes.${about}`, { found }) })),
   );
   if (lines.size === 0) return null;
   return (
