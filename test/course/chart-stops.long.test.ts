@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { readArguments } from '../../src/cli/arguments';
 import { entries } from '../../src/cli/entries';
 import { folderWith } from '../../src/cli/folder-fixture';
-import { shippedLessons, shippedLibrary } from '../../src/cli/lesson-files';
+import { readShippedLesson, shippedLessonFiles, shippedLibrary } from '../../src/cli/lesson-files';
 import { withOutputFile } from '../../src/cli/output-file';
 import { pack } from '../../src/cli/pack/pack';
 import { defaultSpec } from '../../src/engine/experiments/chart-spec';
@@ -19,7 +19,7 @@ import { publicText } from '../../src/features/class/ui/lecture-parcel';
 import { homeworkVotes } from '../../src/features/lecture/model/homework-votes';
 import { lectureMarkdown } from '../../src/features/lecture/model/lecture-markdown';
 import { chartStop, chartVote } from '../../src/features/lecture/model/new-stops';
-import { lectureOf, performSource } from '../../src/features/lecture/model/open-lecture';
+import { lectureOf, performAlone, performSource } from '../../src/features/lecture/model/open-lecture';
 import { poseOwnTask } from '../../src/features/practice/model/pose-own-task';
 import { answerTo } from '../command-line';
 
@@ -52,6 +52,8 @@ it('a chart that becomes a vote hides its old headline and its text until the an
   const written = lectureOf(performed('## watch: Wide wins.\n~~~stage\nchart experiment=moment\n~~~\n> See row 5.\n'));
   const stops = [written.stops[0], chartStop(spec, 'Is 200 enough?')].map((stop) => chartVote(stop, 'Why?'));
   const [first, second] = performed(lectureMarkdown({ ...written, stops })).stops.map(({ texts }) => texts.en);
+  const kinds = [written.stops[0], stops[0]].map((stop) => performAlone(stop, library).value.kind);
+  expect(kinds).toEqual(['watch', 'predict']);
   expect([first.headline, first.blocks, second.headline]).toEqual(['Why?', [], 'Is 200 enough?']);
   expect(plainText(phrasesIn(first.afterwards))).toBe('Wide wins.See row 5.');
 });
@@ -76,7 +78,7 @@ it('lesson prints the results of a chart after its answer', async () => {
   ]);
 });
 
-const shipped = (id) => shippedLessons().find((lesson) => lesson.id === id);
+const shipped = (id) => readShippedLesson(shippedLessonFiles().find((file) => file.id === id));
 
 it('a build without Paxos leaves only the chart out of the lesson on 3PC', () => {
   const lesson = shipped('third-phase');

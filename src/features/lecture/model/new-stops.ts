@@ -87,7 +87,8 @@ export function chartVote(stop: LectureStop, question: string): LectureStop {
     const asked = isQuestion ? text : { headline: question };
     return { ...asked, blocks: [], choices: [[], []], afterwards: [...said, ...text.blocks] };
   });
-  return { ...stop, kind: 'predict', texts };
+  // The editor caches a performed stop, with its kind, under the identity of its lines.
+  return { ...stop, kind: 'predict', lines: [...stop.lines], texts };
 }
 
 /** Two runs that the lecturer has put next to each other. */

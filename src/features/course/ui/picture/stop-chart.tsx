@@ -50,6 +50,7 @@ export function StopChart({ stop, spec, isTurned, kind, line = [], room }: StopC
       className="story stop-picture stop-chart"
       style={{ '--width': (kind === 'projector' ? room?.width : undefined) ?? stopWidths[kind] } as CSSProperties}
       data-kind={kind}
+      data-answered={isTurned || undefined}
       data-sealed={isSealed || undefined}
       data-testid="stop-picture"
     >
@@ -64,7 +65,7 @@ export function StopChart({ stop, spec, isTurned, kind, line = [], room }: StopC
           <p role="status" data-testid="stop-result">
             {!isSealed && chart?.headline && (
               <>
-                <strong>{t(chart.headline)}</strong> {line.length === 0 && t(chart.reason)}
+                <strong>{t(chart.headline)}</strong> {line.length === 0 && kind !== 'phone' && t(chart.reason)}
               </>
             )}
           </p>
