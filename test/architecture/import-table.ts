@@ -168,7 +168,7 @@ const table: Readonly<Record<string, readonly string[]>> = {
   'features/course/ui/lesson/typeset': [...engine('kernel lessons'), 'temml', '@fontsource/stix-two-math'],
   'features/course/ui/pdf/pdfjs': ['ui', 'pdfjs-dist'],
   'features/lecture/model': [
-    ...engine('kernel scenario runs story trace-formats questions lessons sharing'),
+    ...engine('kernel scenario runs story trace-formats questions experiments/chart-spec lessons sharing'),
     ...models('practice'),
     'valibot',
   ],

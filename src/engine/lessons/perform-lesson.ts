@@ -103,7 +103,9 @@ function performText(stop: Stop, before: Stage, means: Means): ReturnType<typeof
     ...(kind === 'predict' ? [{ text: 'ask', place }] : []),
     ...stop.directions.filter(({ text }) => text !== noRun),
   ];
-  const done = performStop({ ...stop, kind: kind === 'watch' && !chart ? 'slide' : kind, directions }, before, means);
+  // A chart must not inherit the view of the run before it, which would size its picture.
+  const stage = chart ? { ...emptyStage, values: before.values } : before;
+  const done = performStop({ ...stop, kind: kind === 'watch' && !chart ? 'slide' : kind, directions }, stage, means);
   return done.ok ? succeed({ stop: { ...done.value.stop, hasNoRun: true, chart }, stage: before }) : done;
 }
 
