@@ -7,7 +7,7 @@ const engine = (names) => within('engine', names);
 const models = (names) => within('features', names).map((feature) => `${feature}/model`);
 
 const uiFolders =
-  'keys hooks layout controls late files keys-sheet history stage panels actions client caption builder views band header modal screen page';
+  'keys hooks layout controls late files keys-sheet history chart stage panels actions client caption builder views band header modal screen page';
 
 const playerFolders = within('state/player', 'run branches start story live playback acts');
 /** Every folder of the player reads its state through these. They in turn name some types of the folders. */
@@ -145,7 +145,9 @@ const table: Readonly<Record<string, readonly string[]>> = {
   ...Object.fromEntries(
     order.filter((folder) => folder.startsWith('features/')).map((feature) => [`${feature}/ui`, belowFeatureUi]),
   ),
-  'features/search/model': engine('kernel scenario story/view-facts runs questions lessons findings i18n'),
+  'features/search/model': engine(
+    'kernel scenario story/view-facts runs questions experiments/chart-spec lessons findings i18n',
+  ),
   'features/check': ['engine', 'protocols', 'features/check'],
   // The worker finds the models of all protocols by their folders.
   'features/check/worker': ['engine', 'protocols/*/check', 'protocols/*/explain', 'features/check'],
@@ -166,7 +168,7 @@ const table: Readonly<Record<string, readonly string[]>> = {
   'features/course/ui/lesson/typeset': [...engine('kernel lessons'), 'temml', '@fontsource/stix-two-math'],
   'features/course/ui/pdf/pdfjs': ['ui', 'pdfjs-dist'],
   'features/lecture/model': [
-    ...engine('kernel scenario runs story trace-formats questions lessons sharing'),
+    ...engine('kernel scenario runs story trace-formats questions experiments/chart-spec lessons sharing'),
     ...models('practice'),
     'valibot',
   ],

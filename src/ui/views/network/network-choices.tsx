@@ -1,21 +1,25 @@
 import type { JSX, ReactNode } from 'react';
 import type { ProtocolEntry } from '../../../engine/contract/entry';
 import type { Network } from '../../../engine/contract/time-settings';
+import { hasOutages } from '../../../engine/experiments/has-outages';
 import { useWords } from '../../../engine/i18n/use-words';
 import { losses, presetNetwork, presetOf, presets } from '../../../engine/runs/network';
 import { writeShare } from '../../../engine/text/share';
 import { Button } from '../../controls';
 import { Check } from '../../controls/field';
+import { KillOften } from './kill-often';
 
 interface NetworkChoicesProps {
   readonly entry: ProtocolEntry;
   readonly network: Network;
   readonly isEditable: boolean;
+  /** They stand above the sliders, which need every row. */
+  readonly isCramped: boolean;
   start(network: Network): void;
 }
 
-/** The presets, the loss, and the switch of the disk. */
-export function NetworkChoices({ entry, network, isEditable, start }: NetworkChoicesProps): JSX.Element {
+/** The presets, the loss, the switch of the disk, and the way to the experiment. */
+export function NetworkChoices({ entry, network, isEditable, isCramped, start }: NetworkChoicesProps): JSX.Element {
   const t = useWords();
   const chosen = presetOf(entry, network);
   const choice = (id: string, label: string, isChosen: boolean, next: () => Network): JSX.Element => (
@@ -62,6 +66,7 @@ export function NetworkChoices({ entry, network, isEditable, start }: NetworkCho
           {t('network.heartbeatsWait')}
         </Check>
       )}
+      {isEditable && hasOutages(entry) && <KillOften isShort={isCramped} />}
     </div>
   );
 }
