@@ -9,6 +9,7 @@ import { type Scene, type Telling, tell } from '../../../engine/story/telling';
 import { lengthened, withTimeForVotes } from '../../../engine/story/timed-legs';
 import { withTrace } from '../branches/branches';
 import type { PlayerState } from '../contract';
+import { lastScene } from '../story/last-scene';
 import { playsQuickly } from '../story/pace';
 import { liveHeadline } from '../story/played-run';
 import { secondsToRead, toldRun } from '../story/told-run';
@@ -64,7 +65,11 @@ const scenesFrom = (from: Instant, { scenes }: Telling): readonly Scene[] => [
 /** Each headline of a stretch, with the instant at which it appears. */
 function headlinesIn({ trace, from }: LiveStretch, state: PlayerState, storyEnd: StepIndex): readonly Scene[] {
   const copy = { ...state, branches: withTrace(state.branches, state.branch, trace) };
+  const shown = (scene: Scene): Scene => {
+    const headline = liveHeadline(scene, copy, storyEnd);
+    return headline.step <= storyEnd ? lastScene(headline, copy, storyEnd) : headline;
+  };
   return scenesFrom(from, toldRun(copy).telling)
-    .map((scene) => ({ ...scene, claim: liveHeadline(scene, copy, storyEnd).claim }))
+    .map((scene) => ({ ...scene, claim: shown(scene).claim }))
     .filter(({ claim }, i, all) => claim !== all[i - 1]?.claim);
 }
