@@ -17,7 +17,9 @@ async function expectHidden(part) {
   await expect(part.getByTestId('stop-result')).toBeEmpty();
 }
 
-test('a lecturer puts a chart with their own range into a lecture, and the class votes before its dots', async ({ page }) => {
+test('a lecturer puts a chart with their own range into a lecture, and the class votes before its dots', async ({
+  page,
+}) => {
   await page.goto('/#experiment=raft-timeouts&add=150-200');
   await page.getByTestId('add-to-lecture').click();
   await page.getByTestId('lecture-headline').fill('A little chance is enough.');
@@ -35,6 +37,9 @@ test('a lecturer puts a chart with their own range into a lecture, and the class
   await expect(slide.getByTestId('slide-options')).toContainText('To break ties');
   await expectHidden(slide);
   await expect(slide).not.toContainText(/over 10 s|little chance|Ongaro/);
+  const [notes] = await Promise.all([page.waitForEvent('popup'), page.keyboard.press('n')]);
+  await expect(notes.getByTestId('notes')).toContainText('With none, over 10 s.');
+  await notes.close();
   await page.keyboard.press('PageDown');
   await expect(slide.getByTestId('stop-result')).toContainText('With none, over 10 s.');
   await expect(slide).toContainText('A little chance is enough.');

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { readArguments } from '../../src/cli/arguments';
@@ -9,7 +10,7 @@ import { pack } from '../../src/cli/pack/pack';
 import { defaultSpec } from '../../src/engine/experiments/chart-spec';
 import { chartOf, planChart, runChart } from '../../src/engine/experiments/run-chart';
 import { phrasesIn } from '../../src/engine/lessons/blocks';
-import { withDrawableCharts } from '../../src/engine/lessons/check-charts';
+import { checkCharts, withDrawableCharts } from '../../src/engine/lessons/check-charts';
 import { plainText } from '../../src/engine/lessons/lesson';
 import { finish } from '../../src/engine/messages/finish';
 import { newStepCount } from '../../src/engine/questions/limits';
@@ -39,6 +40,16 @@ it('a vote keeps its chart in the editor, on the phones of a class and in homewo
     answer: null,
     chart: { spec },
   });
+});
+
+it('a stored lecture with charts opens, and is written as it was', () => {
+  const text = readFileSync('test/stored-formats/lecture-charts.txt', 'utf8');
+  const lesson = performed(text);
+  expect(lesson.stops.map(({ chart }) => chart.spec)).toEqual([
+    { ...spec, seed: 7 },
+    { ...defaultSpec('outage'), added: ['servers-5'], doublings: 1, setup: { protocol: 'raft', servers: 3 } },
+  ]);
+  expect([finish(checkCharts(lesson, entries)), lectureMarkdown(lectureOf(lesson))]).toEqual([null, text]);
 });
 
 it('the stop after a chart goes on in the run before it', () => {

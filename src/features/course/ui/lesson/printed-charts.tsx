@@ -9,6 +9,7 @@ import { measurementsFor, planOnce } from '../../../../ui/chart/chart-memory';
 import { loadChart } from '../../../../ui/chart/load-chart';
 import { PrintedChart } from '../../../../ui/chart/printed-chart';
 import { inParts } from '../../../../ui/hooks/in-parts';
+import { withoutHints } from '../picture/without-hints';
 import type { PlannedStop } from './handout-plan';
 
 /** Computes the charts of a handout, and returns them by the position of their stop. */
@@ -21,18 +22,24 @@ export async function loadPrintedCharts(
   for (const { stop, index, isRevealed } of stops) {
     if (stop.chart === undefined) continue;
     const isHidden = stop.kind === 'predict' && !isRevealed;
-    const chart = await compute(stop.chart.spec, registry, language);
+    const chart = await compute(stop.chart.spec, isHidden, registry, language);
     charts.set(index, <ChartOnPaper chart={chart} isHidden={isHidden} />);
   }
   return charts;
 }
 
-async function compute(spec: ChartSpec, registry: Registry, language: LanguageTag): Promise<Checked<ChartData>> {
+async function compute(
+  spec: ChartSpec,
+  isHidden: boolean,
+  registry: Registry,
+  language: LanguageTag,
+): Promise<Checked<ChartData>> {
   const plan = await inParts(planOnce(spec, await loadChart(spec, registry, language)));
   if (!plan.ok) return plan;
   const known = measurementsFor(spec);
   await inParts(runChart(plan.value, known));
-  return { ok: true, value: chartOf(plan.value, known) };
+  const chart = chartOf(plan.value, known);
+  return { ok: true, value: isHidden ? withoutHints(chart, plan.value) : chart };
 }
 
 /** In pixels. Two charts fit on a sheet. */

@@ -27,6 +27,7 @@ import styles from './stop-chart.css?url';
 import { StopLine } from './stop-line';
 import type { StopPictureProps } from './stop-picture';
 import { stopWidths } from './stop-stage';
+import { withoutHints } from './without-hints';
 
 interface StopChartProps extends Pick<StopPictureProps, 'stop' | 'isTurned' | 'kind' | 'line' | 'room'> {
   readonly spec: ChartSpec;
@@ -76,7 +77,13 @@ export function StopChart({ stop, spec, isTurned, kind, line = [], room }: StopC
         </div>
       </header>
       {state.status === 'refused' && <Notice tone="error">{t(state.problem)}</Notice>}
-      {chart && <DotChart chart={chart} isHidden={isSealed} onDot={watch} />}
+      {state.status === 'drawn' && (
+        <DotChart
+          chart={isSealed ? withoutHints(state.chart, state.plan) : state.chart}
+          isHidden={isSealed}
+          onDot={watch}
+        />
+      )}
     </div>
   );
 }
