@@ -70,6 +70,9 @@ test.describe('on a phone', () => {
   test('a tap near a dot plays its run, which survives a reload', async ({ page }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await page.goto('/#experiment=random-faults&variant=raft');
+    await button(page, 'Ask the checker ›').tap();
+    await button(page, '‹ Back to the chart').tap();
+    await expect(button(page, 'Back to the run')).toBeVisible();
     await whenDone(page);
     const { x, y } = await page.locator('[data-lane=ok] [data-dots] > *').nth(3).boundingBox();
     await page.touchscreen.tap(x + 2, y + 10);

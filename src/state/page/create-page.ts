@@ -91,5 +91,7 @@ export function createPage(first: PlayerStore, memory: Memory = noMemory): PageS
 function wayBackFrom(next: Route, { route, back }: Whereabouts): Route | null {
   if (placeOf(next) === placeOf(route)) return back;
   if (factsOf(next).frame !== 'cover' || factsOf(route).isPassing) return null;
-  return factsOf(route).frame === 'cover' ? back : route;
+  if (factsOf(route).frame !== 'cover') return route;
+  // One cover can name another as its way back, which must then not lead to itself.
+  return back?.screen === next.screen ? null : back;
 }
