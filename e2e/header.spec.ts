@@ -24,7 +24,9 @@ test('every section has the links and More in the same places', async ({ page })
     ['table=costs', '3 servers'],
   ]) {
     await page.goto(`/#${hash}`);
-    await page.locator('.header .tabs > :is([aria-current], [aria-selected=true])', { hasText: tab }).waitFor();
+    await page
+      .locator(':is(.header, .experiment) .tabs > :is([aria-current], [aria-selected=true])', { hasText: tab })
+      .waitFor();
     expect(await edgesOf(parts), hash).toEqual(inPlay);
   }
 });
