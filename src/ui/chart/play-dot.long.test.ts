@@ -1,10 +1,10 @@
 import { expect, it, vi } from 'vitest';
 import { entries } from '../../cli/entries';
 import { defaultSpec } from '../../engine/experiments/chart-spec';
-import { finish } from '../../engine/experiments/experiment-fixture';
 import { chartOf, planChart, runChart, scenarioOf } from '../../engine/experiments/run-chart';
 import { createTranslator } from '../../engine/i18n/translator';
 import { at } from '../../engine/kernel/vector';
+import { finish } from '../../engine/messages/finish';
 import { currentTrace } from '../../engine/runs/selectors';
 import { outageOf } from '../../engine/story/outage';
 import { createPage } from '../../state/page/create-page';
