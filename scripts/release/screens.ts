@@ -116,6 +116,12 @@ const tools: Readonly<Record<string, string>> = {
   '#practise=list': '[data-testid=question-who-leads]',
   '#table=costs': '[data-testid=dialog-overview-costs] table',
   '#table=commit': '[data-testid=dialog-overview-commit]',
+  '#experiment=raft-timeouts&add=150-200&more=1&seed=7': '[data-testid=dot-chart] [data-lane="150-200"]',
+  '#experiment=outage&variant=raft': '[data-testid=dot-chart] [data-lane=raft-pause]',
+  '#experiment=outage&add=servers-3&setup=%7B%22protocol%22%3A%22raft%22%7D': '[data-lane=servers-3]',
+  '#experiment=distance&variant=zookeeper': '[data-testid=dot-chart] [data-lane="3pc-4"]',
+  '#experiment=moment&variant=crash': '[data-testid=dot-chart] [data-lane="2pc-crash"]',
+  '#experiment=random-faults': '[data-testid=dot-chart] [data-lane=okButLost]',
   '#quiz': '[data-testid=study-claim]',
   '#logs': '[data-testid=dialog-overview-logs]',
 };
