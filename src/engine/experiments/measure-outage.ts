@@ -5,7 +5,9 @@ import { outageOf, shortestService } from '../story/outage';
 import type { Trial } from './experiment';
 import { lastAct, type Recording, runUntil, withLines } from './recording';
 
+/** It runs after every step. Without a leader, `availability` would also find out who can win, which takes long. */
 export const isWritable = ({ entry, trace }: Pick<Recording, 'entry' | 'trace'>): boolean =>
+  entry.dialect.roles.leader?.(trace.head.world) !== null &&
   entry.story.receipts?.availability?.(trace.head.world) === 'writable';
 
 /** Strikes a cluster that takes writes, and measures the outage that Play shows for this run. */
