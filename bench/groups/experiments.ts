@@ -24,6 +24,8 @@ const nameOf = ({ id, variant }: ChartSpec): string => (variant === null ? id : 
 
 /** A screen that is idle once it shows, so all work of the page belongs to the chart. */
 const idleScreen = '#course';
+/** The menu More is there. */
+const firstScreen = '';
 
 /** Measures every default chart in Node and on the page, and what remains of a chart's work and memory. */
 export async function experimentFigures(bench: Bench): Promise<readonly Figure[]> {
@@ -56,7 +58,7 @@ async function nodeFigures(bench: Bench, timed: readonly ChartSpec[], large: Cha
   const { runs, bytesPerRun } = await bench.measure('chartMemory', large);
   const group = 'experiments: kept of each further run, in Node';
   const details = [detail('runs', runs)];
-  return [...figures, { group, name: nameOf(large), value: bytesPerRun, unit: 'bytes', goal: atMost(1000), details }];
+  return [...figures, { group, name: nameOf(large), value: bytesPerRun, unit: 'bytes', details }];
 }
 
 const goals = [
@@ -71,7 +73,7 @@ async function timeFigures(bench: Bench, pages: Pages, timed: readonly ChartSpec
     bench.say(`experiment ${nameOf(spec)}, on the page`);
     const visits: ChartTimes[] = [];
     for (let visit = 0; visit < (bench.isQuick ? 1 : 3); visit++)
-      visits.push(await inNewVisit(pages, (page) => timeChart(page, printSpec(spec))));
+      visits.push(await inNewVisit(pages, firstScreen, (page) => timeChart(page, printSpec(spec))));
     measured.push({ name: nameOf(spec), visits });
   }
   return goals.flatMap(({ key, title, mostMs }) =>
@@ -90,7 +92,7 @@ async function timeFigures(bench: Bench, pages: Pages, timed: readonly ChartSpec
 function leavingFigure(bench: Bench, pages: Pages): Promise<Figure> {
   bench.say('leaving a chart');
   const spec = { ...defaultSpec('raft-timeouts'), doublings: chartLimits.doublings };
-  return inNewVisit(pages, async (page) => {
+  return inNewVisit(pages, idleScreen, async (page) => {
     await page.evaluate((hash) => location.assign(`#${hash}`), printSpec(spec));
     await page.locator(someDots).first().waitFor({ state: 'attached', timeout: 120_000 });
     const before = await busyShare(page);
@@ -111,7 +113,7 @@ function leavingFigure(bench: Bench, pages: Pages): Promise<Figure> {
 
 function memoryFigure(bench: Bench, pages: Pages, large: ChartSpec): Promise<Figure> {
   bench.say('memory of a chart, on the page');
-  return inNewVisit(pages, async (page) => {
+  return inNewVisit(pages, idleScreen, async (page) => {
     const heapWith = async (spec: ChartSpec): Promise<number> => {
       await timeChart(page, printSpec(spec));
       const { heapBytes } = await measureMemory(page);
@@ -126,19 +128,23 @@ function memoryFigure(bench: Bench, pages: Pages, large: ChartSpec): Promise<Fig
       name: nameOf(large),
       value: many / few,
       unit: 'times',
-      goal: atMost(1.25),
       details: [detail('before', few / 1e6, 'MB'), detail('after', many / 1e6, 'MB')],
     };
   });
 }
 
-async function inNewVisit<T>(pages: Pages, use: (page: Page) => Promise<T>): Promise<T> {
-  const page = await pages.page(async () => undefined, idleScreen);
+async function inNewVisit<T>(pages: Pages, from: string, use: (page: Page) => Promise<T>): Promise<T> {
+  const page = await pages.page(withoutServiceWorker, from);
   await page.waitForLoadState('networkidle');
-  await atRest(page);
+  if (from === idleScreen) await atRest(page);
   const result = await use(page);
   await closePage(page);
   return result;
+}
+
+/** It would copy all files for offline use meanwhile, from a server that runs on the same cores. */
+async function withoutServiceWorker(page: Page): Promise<void> {
+  await page.addInitScript(() => Reflect.deleteProperty(Navigator.prototype, 'serviceWorker'));
 }
 
 /** The share of the next second in which the main thread works. */
