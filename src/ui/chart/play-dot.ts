@@ -11,7 +11,7 @@ export function playDot(page: PageStore, parts: ScenarioSource['parts']): void {
   const { where, moveOn } = page.getState();
   moveOn((first) => {
     playFromStart(first, { id: dotId, parts });
-    return { origin: { scenario: first.getState().scenario, route: where.route } };
+    return { origin: { scenario: first.getState().scenario, route: where.route, back: where.back } };
   });
 }
 
