@@ -2,7 +2,7 @@ import { cutTo, textWidth } from './text-width';
 
 /** A line can end after a space or a Chinese character, before a slash, and between the words of `NodeDeleted`. */
 const upToBreak = /.*?(?:[ \u2e80-\uffef](?![ ，”])|.(?=\/)|[a-z](?=[A-Z])|.$)/gsu;
-const upToWordEnd = /.*?(?:[ \u2e80-\uffef](?![ ，”])|.$)/gsu;
+const upToWordEnd = /.*?(?:[ \u2e80-\uffef](?![ ，。”])|.$)/gsu;
 
 interface Wrapping extends Readonly<Record<'room' | 'font' | 'most', number>> {
   /** Whether a name such as `PreCommit` stays in one line. */

@@ -60,7 +60,7 @@ describe('a slider', () => {
   it('says when a timeout is too short', () => {
     expect(hintOf(raft.electionTimeout, t)).toHaveLength(1);
     expect(hintOf(viewOf('protocol: raft, timing: {latency: 200ms}').electionTimeout, t)).toEqual([
-      'An election takes up to 409 ms, and heartbeats arrive up to 50 ms apart.',
+      'A round of votes takes up to 409 ms, and heartbeats arrive up to 50 ms apart.',
       'So 150 ms can be too short.',
     ]);
   });

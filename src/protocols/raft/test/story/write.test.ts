@@ -36,7 +36,7 @@ it('the page says that a run has long timeouts, because others have short ones',
   });
   expect(reasons).toEqual([
     'Each of the others waits a random time for a heartbeat: 150 to 300 ms.',
-    'The others wait for a heartbeat, in this run unusually long: 10 to 20 seconds.',
+    'The others wait for a heartbeat, here unusually long: 10 to 20 seconds.',
   ]);
 });
 
