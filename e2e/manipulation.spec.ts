@@ -261,7 +261,8 @@ test.describe('by touch', () => {
     await page.locator('[data-verb="more"]').tap();
     const box = await menu(page).boundingBox();
     expect(box?.width).toBe(390);
-    expect(box?.y).toBeGreaterThan(420);
+    const headline = await claim(page).boundingBox();
+    expect(box.y).toBeGreaterThan(headline.y + headline.height);
     await act(page, 'pause').tap();
     await expect(undo(page)).toContainText('pause S1');
   });
