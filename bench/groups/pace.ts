@@ -49,7 +49,7 @@ export async function paceFigures(bench: Bench): Promise<readonly Figure[]> {
   const seeds = Array.from({ length: bench.isQuick ? 3 : 60 }, (_, i) => i + 1);
   const figures = [...outcomes.map((outcome) => outcomeFigure(outcome, seeds)), ...voteFigures(seeds)];
   for (const kind of kinds) figures.push(...(await pointFigures(kind, seeds.slice(0, 3))));
-  figures.push(...networkFigures(seeds.slice(0, 10)));
+  figures.push(...networkFigures(seeds.slice(0, 2)));
   for (const protocol of Object.keys(sizes)) figures.push(...(await flightFigures(protocol, seeds.slice(0, 15))));
   return figures;
 }
