@@ -110,7 +110,7 @@ for (const [name, device] of Object.entries({ upright, sideways }))
       expect(middles.filter((y, i) => middles.findIndex((other) => Math.abs(other - y) < 4) === i)).toHaveLength(2);
       await tapInSight(page.getByTestId('open-menu'));
       await expect(page.getByTestId('menu')).toContainText(
-        'ShareWorkbenchLegend2 branchesAsk meModel-check this cluster',
+        'ShareExperimentsWorkbenchLegend2 branchesAsk meModel-check this cluster',
       );
       await tapInSight(page.getByTestId('open-menu'));
       await expect(page.getByTestId('menu')).toHaveCount(0);
