@@ -141,6 +141,7 @@ const yamlReaders = [
   'open-lecture',
   'add-dialog',
   'lecture-editor',
+  'chart-tools',
   'lecture-list',
   'linked-lecture',
   'lesson-choice',

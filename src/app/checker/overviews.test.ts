@@ -5,6 +5,7 @@ import { hasText } from '../../engine/i18n/translator';
 import { ask, library } from '../../features/search/model/shipped-fixture';
 import { checkDialogs } from '../../state/page/checking';
 import { routeAt } from '../../state/page/routes';
+import { specAt } from '../../ui/chart/chart-route';
 import { loadOverviews } from '../protocol-parts';
 
 const overviews = await loadOverviews({ entries, scenarios: [] });
@@ -27,6 +28,7 @@ describe('the search for the checker', () => {
       if (inRun) return library.scenarios.some((run) => run.id === inRun.run) && id;
       const route = routeAt(address);
       if (route?.screen === 'rule') return ['overview-write', route.id].filter(Boolean).join('-');
+      if (route?.screen === 'experiment') return `overview-experiment-${specAt(route).value.id}`;
       return route?.screen === 'check'
         ? route.id
         : route?.screen === 'logs' || route?.screen === 'history'

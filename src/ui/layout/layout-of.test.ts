@@ -16,7 +16,7 @@ const phone = measure({ width: 390, height: 664 }, false);
 const onPage = (page: Measures, parts: Parts): LayoutRequest => ({ box: pageBox(page), kind: page.kind, parts });
 const play = (page: Measures, view: ViewPart | null): Layout =>
   layoutOf({
-    ...onPage(page, { ...stageParts, shortcuts: true, client: true, controls: 'buttons', view }),
+    ...onPage(page, { ...stageParts, shortcuts: true, client: true, hasRead: true, controls: 'buttons', view }),
     kind: playKind(page),
   });
 
