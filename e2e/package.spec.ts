@@ -4,6 +4,8 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSy
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { npmCall } from '../scripts/dependencies.mjs';
+import { homeworkId } from '../src/features/practice/model/homework';
+import { writeCode } from '../src/features/practice/model/homework-code';
 import { expect, test } from './test';
 
 // One worker installs the package once, for all tests.
@@ -49,6 +51,17 @@ test('npx runs the main job from the packed file, which needs no other package',
   expect(story).toBe(ensemble(['run', 'main-job', '--format', 'story']));
   expect(story).toContain('1.1 is committed');
   expect(readdirSync(join(folder, 'node_modules')).filter((name) => !name.startsWith('.'))).toEqual(['ensemble']);
+});
+
+test('grade refuses tasks with too many steps in less memory than their runs would need together', () => {
+  const stage = 'open {protocol: zookeeper, servers: 5, revision: 5}\nrun 10min\nask\nanswer 1';
+  const lesson = `## predict: Who leads?\n~~~stage\n${stage}\n~~~\n* S5\n* S4\n`;
+  const tasks = Array.from({ length: 60 }, (_, i) => ({ id: `own-${i}`, lesson }));
+  const homework = { format: 'ensemble-homework', version: 2, title: 'Week 3', tasks };
+  writeFileSync(join(folder, 'long.json'), JSON.stringify(homework));
+  const code = writeCode({ homework: homeworkId(homework), student: 'Ann', answers: tasks.map(() => [0]) });
+  const args = ['--max-old-space-size=64', installed('lib/ensemble.js'), 'grade', 'long.json', code];
+  expect(() => node(args, folder)).toThrow('at most 250,000 steps in all');
 });
 
 test('the package has the data of every protocol, and the licences', () => {

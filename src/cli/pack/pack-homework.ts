@@ -1,8 +1,6 @@
-import { withoutWorldCache } from '../../engine/kernel/world-cache';
-import { newStepCount } from '../../engine/questions/limits';
 import { handoutFile } from '../../features/practice/model/handout-file';
 import type { Handout } from '../../features/practice/model/homework';
-import { poseTask, tooManyHoursIn } from '../../features/practice/model/pose-task';
+import { firstFailureIn, tooManyHoursIn } from '../../features/practice/model/pose-task';
 import type { ReadData } from '../../features/practice/model/read-json';
 import { libraryFor } from '../grading';
 import { refuseAt } from '../refuse';
@@ -15,13 +13,6 @@ export async function packHomework(read: ReadData<Handout>, packing: Packing): P
   if (!file.ok) return refuseSource(packing, file.problem);
   const { tasks } = read.value;
   const library = await libraryFor({ tasks, sheets: [] });
-  const tooLong = tooManyHoursIn(tasks, library, packing.file);
-  if (tooLong !== null) return refuseAt(packing.language, tooLong.problem);
-  const count = newStepCount();
-  // The runs of all tasks together would fill the memory.
-  for (const task of tasks) {
-    const posed = withoutWorldCache(() => poseTask(task, library, packing.file, count));
-    if (!posed.ok) return refuseAt(packing.language, posed.problem);
-  }
-  return file;
+  const failed = tooManyHoursIn(tasks, library, packing.file) ?? firstFailureIn(tasks, library, packing.file);
+  return failed === null ? file : refuseAt(packing.language, failed.problem);
 }

@@ -1,5 +1,6 @@
 import { assert } from '../../../engine/kernel/assert';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
+import { withoutWorldCache } from '../../../engine/kernel/world-cache';
 import { carrying } from '../../../engine/lessons/carrier';
 import { atQuestion, beginCourse, follow } from '../../../engine/questions/course';
 import { isOverLimit, newStepCount, studyLimits } from '../../../engine/questions/limits';
@@ -40,6 +41,16 @@ export function limitExceededBy(tasks: readonly Task[], library: Library): 'hour
   const count = newStepCount();
   for (const task of tasks) if (isSameForAll(task) && !isOverLimit(count)) poseTask(task, library, '', count);
   return isOverLimit(count) ? 'steps' : null;
+}
+
+/** The first task that cannot be posed, or null. It keeps no run, because all of them together could fill the memory before they reach their limit. */
+export function firstFailureIn(tasks: readonly Task[], library: Library, file: string): Failed | null {
+  const count = newStepCount();
+  for (const task of tasks) {
+    const posed = withoutWorldCache(() => poseTask(task, library, file, count));
+    if (!posed.ok) return posed;
+  }
+  return null;
 }
 
 /** Why the first own task that cannot be posed is refused, or null. Its `file` is the number of the task, such as `#2`. */
