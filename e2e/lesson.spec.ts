@@ -1,6 +1,7 @@
 import { violationsIn } from './accessibility';
 import { server } from './ensemble-page';
 import { tapInSight, upright } from './phones';
+import { sheetTexts } from './sheet-texts';
 import { expect, test } from './test';
 
 const headline = (page) => page.getByTestId('stop-headline');
@@ -78,7 +79,28 @@ test('a clicker gives figure 8 in at most 17 presses, and the handout has a pict
   await expect(printed).not.toContainText('The run answers');
   await page.getByTestId('lesson-print-answers').dispatchEvent('click');
   await expect(printed).toContainText('The run answers (B).');
+  const pieces = await piecesOfSplitDiagrams(page);
+  expect(pieces.length).toBeGreaterThan(0);
+  expect(pieces.filter((rows) => rows < 6)).toEqual([]);
 });
+
+/** Prints a handout, and counts the rows on each sheet for the diagrams that need several. */
+async function piecesOfSplitDiagrams(page) {
+  const lengths = await page.locator('.printed-diagram tbody').evaluateAll((bodies) =>
+    bodies.map((body, i) => {
+      for (const row of body.querySelectorAll('svg[role=img]'))
+        row.insertAdjacentHTML('beforeend', `<text y="${row.viewBox.baseVal.y + 10}" font-size="6">Q${i}Q</text>`);
+      return body.rows.length;
+    }),
+  );
+  const pieces = [];
+  for await (const text of sheetTexts(await page.pdf({ format: 'A4' })))
+    for (const [i, length] of lengths.entries()) {
+      const rows = text.split(`Q${i}Q`).length - 1;
+      if (rows > 0 && rows < length) pieces.push(rows);
+    }
+  return pieces;
+}
 
 test('the text after a task waits until the reader has reached its goal', async ({ page }) => {
   await page.goto('/#lesson=what-consensus-promises&stop=not-too-late');
