@@ -13,5 +13,10 @@ it('imports TypeScript without a warning', () => {
   expect(run(files)).toMatchObject({ status: 0, stdout: 'three\n', stderr: expect.not.stringContaining('Deprecat') });
 });
 
+it('imports JSON on demand, as Vite does', () => {
+  const files = { 'main.ts': "console.log((await import('./n.json')).default.n);", 'n.json': '{"n": "three"}' };
+  expect(run(files)).toMatchObject({ status: 0, stdout: 'three\n' });
+});
+
 it('names a file that it cannot parse', () =>
   expect(run({ 'main.ts': 'const = 1;' })).toMatchObject({ status: 1, stderr: expect.stringContaining('main.ts') }));

@@ -34,6 +34,8 @@ export function load(url, context, nextLoad) {
   if (url.endsWith('.css')) return { format: 'module', source: '', shortCircuit: true };
   if (url.endsWith('.css?url'))
     return { format: 'module', source: `export default ${JSON.stringify(url)};`, shortCircuit: true };
+  // The page imports texts on demand without this attribute, because Vite turns them into scripts.
+  if (url.endsWith('.json')) return nextLoad(url, { ...context, importAttributes: { type: 'json' } });
   if (url.endsWith(gifEncoder)) return nextLoad(url, { ...context, format: 'module' });
   if (!isTypeScript(url)) return nextLoad(url, context);
   return { format: 'module', source: cachedTransform(fileURLToPath(url)), shortCircuit: true };

@@ -74,7 +74,12 @@ export async function resizeClusters(page: Page): Promise<Links> {
 /** These links have `timing.loss`, `heartbeatsWait`, scaled timeouts and the view `network`. */
 export async function changeNetworks(page: Page): Promise<Links> {
   const links: Samples['links'][] = [];
-  for (const [protocol, preset] of Object.entries({ zookeeper: 'world', raft: 'slow-disks', saga: 'continent' })) {
+  // Tests find a saved run by its size and acts, and wait for the title of the page to change. So equal sizes lie apart.
+  for (const [protocol, preset, button] of [
+    ['zookeeper', 'world', 'split'],
+    ['saga', 'continent', 'split'],
+    ['raft', 'slow-disks', 'kill'],
+  ] as const) {
     await openTab(page, protocol);
     await showView(page, 'network');
     for (const choice of [`preset-${preset}`, 'loss-10']) {
@@ -82,7 +87,7 @@ export async function changeNetworks(page: Page): Promise<Links> {
       await page.locator('[data-testid=network][aria-busy=false]').waitFor();
     }
     await toEnd(page);
-    await page.getByTestId('act-split').click();
+    await page.getByTestId(`act-${button}`).click();
     await toEnd(page);
     links.push(await shared(page, `${protocol}, network`));
   }

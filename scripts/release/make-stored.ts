@@ -20,7 +20,7 @@ export function makeSavedRuns(visit: Visit, links: readonly Samples['links'][]):
   });
 }
 
-/** The storage of a page that has shown these runs, in this order. */
+/** The storage of a page that has shown these runs, in this order. Each of them has acts of the user. */
 export async function savedRunsOn(
   page: Page,
   name: string,
@@ -31,7 +31,10 @@ export async function savedRunsOn(
   await page.goto('/#scenario=main-job');
   const buttons = await savedRunButtons(page);
   await buttons.nth(shown.length - 1).waitFor();
-  const titles = await buttons.evaluateAll((all) => all.map(({ firstChild }) => firstChild?.textContent ?? ''));
+  const listed = await buttons.evaluateAll((all) => all.map(({ firstChild }) => firstChild?.textContent ?? ''));
+  // A cluster that was only opened on the way is listed too, without acts after its title.
+  const titles = [...new Set(listed.filter((title) => title.includes(': ')))];
+  if (titles.length !== shown.length) throw new Error(`${name}: expected ${shown.length} runs in ${listed.join('; ')}`);
   const runs = shown.toReversed().map(({ shows }, i) => ({ title: titles[i] ?? '', shows }));
   return { name, stored, runs };
 }

@@ -1,10 +1,9 @@
 import type { LanguageTag } from './languages';
 import { loadWith, type TextSource } from './load-texts';
 
-// The command line prints this view too, and Node cannot import a JSON file on demand in the way that Vite does.
 const source: TextSource = {
-  en: async () => (await import('./english-network')).englishNetwork,
-  'zh-CN': async () => (await import('./chinese-network')).chineseNetwork,
+  en: async () => ({ network: (await import('./en/network.json')).default }),
+  'zh-CN': async () => ({ network: (await import('./zh-CN/network.json')).default }),
 };
 
 /** The texts of the view Network load only with it. */
