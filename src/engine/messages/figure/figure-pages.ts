@@ -34,7 +34,7 @@ export function figurePages(figure: Figure, options: PageOptions): readonly stri
   const fullScale = (options.scale ?? 1) * Math.min(1, width / diagram.width);
   const pagingAt = (shrink: number): Paging => pagingOf(diagram, frame, { ...options, scale: shrink * fullScale });
   const usual = pagingAt(1);
-  const smaller = shrinks.map(pagingAt);
+  const smaller = usual.sheets === 1 ? [] : shrinks.map(pagingAt);
   const shorter = options.heightAfter === undefined ? undefined : smaller.find(({ sheets }) => sheets < usual.sheets);
   const whole = [usual, ...smaller].find(({ pages, sheets }) => pages.length === 1 && sheets <= usual.sheets);
   const { pages, scale } = shorter ?? whole ?? usual;
