@@ -1,6 +1,5 @@
 import { existsSync } from 'node:fs';
 import { findCodes } from '../features/practice/model/find-codes';
-import { gradesOf } from '../features/practice/model/grades';
 import type { Homework } from '../features/practice/model/homework';
 import { marksOf, withStudents } from '../features/practice/model/homework-grades';
 import { fits } from '../features/practice/model/identity';
@@ -15,7 +14,7 @@ import { type Submission, senderOf } from '../features/practice/model/submission
 import { speechIn } from './ask';
 import type { Answer } from './contract';
 import { fileSource } from './file-source';
-import { type GradeRequest, libraryFor, reportAnswer } from './grading';
+import { type GradeRequest, gradesWithinLimits, libraryFor, reportAnswer } from './grading';
 import { readBytes } from './read-source';
 import { refuse, refuseAt } from './refuse';
 
@@ -55,7 +54,7 @@ export async function gradeCodes(
   if (accepted.length === 0 && format === 'text') return { status: 1, output: [], errors };
   const sitting = { tasks: homework.tasks, sheets: [] };
   const library = await libraryFor(sitting);
-  const blank = gradesOf(sitting, library, [], name);
+  const blank = gradesWithinLimits(sitting, library, [], name);
   if (!blank.ok) return refuseAt(language, blank.problem);
   const marks = accepted.map((each) => marksOf(homework, blank.value, each, library));
   const senders = accepted.map((each) =>

@@ -13,7 +13,6 @@ import {
   sheetSchema,
 } from '../features/practice/model/assignment';
 import { assignmentInHtml, assignmentInLink, linkKey } from '../features/practice/model/assignment-link';
-import { gradesOf } from '../features/practice/model/grades';
 import { type Homework, handoutSchema } from '../features/practice/model/homework';
 import { type ReadData, readData } from '../features/practice/model/read-json';
 import { hasCodes } from '../features/practice/model/scan-codes';
@@ -21,7 +20,7 @@ import { namedRevision, type Task } from '../features/practice/model/task';
 import { speechIn } from './ask';
 import type { Answer } from './contract';
 import { gradeCodes } from './grade-codes';
-import { type GradeRequest, libraryFor, reportAnswer } from './grading';
+import { type GradeRequest, gradesWithinLimits, libraryFor, reportAnswer } from './grading';
 import { largestScenario, readFile } from './read-source';
 import { refuse, refuseAt } from './refuse';
 
@@ -52,7 +51,7 @@ export async function grade({
     sheets.push({ ...read.value, name: read.value.name || file });
   }
   const library = await libraryFor({ tasks, sheets });
-  const graded = gradesOf({ tasks, sheets }, library, languages.map(speechIn), name.slice(0, 60));
+  const graded = gradesWithinLimits({ tasks, sheets }, library, languages.map(speechIn), name.slice(0, 60));
   return graded.ok
     ? reportAnswer({ title, grades: graded.value }, { format, maximum, language })
     : refuseAt(language, graded.problem);

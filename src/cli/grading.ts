@@ -4,8 +4,9 @@ import { cutScenario } from '../engine/scenario/front-matter';
 import { printableLine } from '../engine/text/printable';
 import { csvOf } from '../engine/trace-formats/csv-of';
 import { type GradedClass, gradebookOf } from '../features/practice/model/gradebook';
-import { reportOf, type Sitting, tasksIn } from '../features/practice/model/grades';
-import { isOwn, type Library, needsArchive, type Task } from '../features/practice/model/task';
+import { gradesOf, reportOf, type Sitting, tasksIn } from '../features/practice/model/grades';
+import { firstFailureIn } from '../features/practice/model/pose-task';
+import { isOwn, isSameForAll, type Library, needsArchive, type Task } from '../features/practice/model/task';
 import type { Request } from './arguments';
 import { speechIn } from './ask';
 import type { Answer } from './contract';
@@ -38,6 +39,10 @@ function setupsOfTask({ id, scenario, revision }: Task, questions: readonly Ques
   const cut = cutScenario({ file: id, text: scenario }, { revision: revision ?? null });
   return cut.ok ? [cut.parts.fields] : [];
 }
+
+/** Grades keep their runs, so this checks the limits first. */
+export const gradesWithinLimits: typeof gradesOf = (sitting, library, speeches, file = '') =>
+  firstFailureIn(sitting.tasks.filter(isSameForAll), library, file) ?? gradesOf(sitting, library, speeches, file);
 
 /** The status is 1 unless all answers are right. A warning about the gradebook does not change it. */
 export function reportAnswer(

@@ -1,6 +1,6 @@
 import { handoutFile } from '../../features/practice/model/handout-file';
 import type { Handout } from '../../features/practice/model/homework';
-import { firstFailureIn, tooManyHoursIn } from '../../features/practice/model/pose-task';
+import { firstFailureIn } from '../../features/practice/model/pose-task';
 import type { ReadData } from '../../features/practice/model/read-json';
 import { libraryFor } from '../grading';
 import { refuseAt } from '../refuse';
@@ -13,6 +13,6 @@ export async function packHomework(read: ReadData<Handout>, packing: Packing): P
   if (!file.ok) return refuseSource(packing, file.problem);
   const { tasks } = read.value;
   const library = await libraryFor({ tasks, sheets: [] });
-  const failed = tooManyHoursIn(tasks, library, packing.file) ?? firstFailureIn(tasks, library, packing.file);
+  const failed = firstFailureIn(tasks, library, packing.file);
   return failed === null ? file : refuseAt(packing.language, failed.problem);
 }

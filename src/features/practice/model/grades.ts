@@ -5,7 +5,7 @@ import { succeed, type Tried, tryEach } from '../../../engine/questions/mistake'
 import { lastUnnamedRevision } from '../../../engine/trace-formats/version';
 import type { Answers } from './assignment';
 import { type Exercise, type Prompt, type Speech, worded } from './exercise';
-import { firstFailureIn, poseTask, tooManyHoursIn } from './pose-task';
+import { poseTask, tooManyHoursIn } from './pose-task';
 import { answerText } from './sheet';
 import { askedBy, isSameForAll, type Library, namedRevision, type Task } from './task';
 import { answersFrom } from './written-answer';
@@ -60,9 +60,8 @@ export function gradesOf(
   speeches: readonly Speech[],
   file = '',
 ): Tried<Grades> {
-  // The rows keep their runs, so the limits come first.
-  const failed = tooManyHoursIn(tasks, library, file) ?? firstFailureIn(tasks.filter(isSameForAll), library, file);
-  if (failed !== null) return failed;
+  const tooLong = tooManyHoursIn(tasks, library, file);
+  if (tooLong !== null) return tooLong;
   const ofGoals = newStepCount();
   const students = sheets.map((sheet) => ({ sheet, count: newStepCount() }));
   const rows = tryEach(tasks, (task): Tried<Row> => {

@@ -45,6 +45,8 @@ export function limitExceededBy(tasks: readonly Task[], library: Library): 'hour
 
 /** The first task that cannot be posed, or null. It keeps no run, because all of them together could fill the memory before they reach their limit. */
 export function firstFailureIn(tasks: readonly Task[], library: Library, file: string): Failed | null {
+  const tooLong = tooManyHoursIn(tasks, library, file);
+  if (tooLong !== null) return tooLong;
   const count = newStepCount();
   for (const task of tasks) {
     const posed = withoutWorldCache(() => poseTask(task, library, file, count));
