@@ -28,6 +28,7 @@ it('finds the releases by their folders', () => {
   expect(releases().map(({ name }) => name)).toEqual(
     expect.arrayContaining([
       '243f39a2',
+      '3ce99f8c',
       '5d6ba22c',
       '5d6ba22c-more',
       '9b521261',
