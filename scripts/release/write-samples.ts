@@ -12,6 +12,7 @@ import {
   makeReportCalls,
   makeUnfoldedCalls,
 } from './make-calls';
+import { makeChartLessons } from './make-chart-lessons';
 import { makeChoiceScreens } from './make-choice-screens';
 import { makeCourse } from './make-course';
 import { makeCrashScreens } from './make-crash-screens';
@@ -21,6 +22,7 @@ import { makeFigureCalls } from './make-figures';
 import { makeGradebooks } from './make-gradebooks';
 import { homeworkFiles, makeHomework, makeIdHomework, makeReachedGoal } from './make-homework';
 import { makeLivePlay } from './make-live-play';
+import { makeNotationCalls } from './make-notation-calls';
 import { makeOwnHomework, voteFiles } from './make-own-homework';
 import { makePacks } from './make-packs';
 import { makeExerciseCalls, makePastedCalls } from './make-pasted-calls';
@@ -58,7 +60,7 @@ export async function writeSamples(folder: string, commit: string): Promise<void
   const files = [...makeFiles(chosen, folder), ...(await makeLateClientsFiles(folder)), ...makeNetworkFiles(folder)];
   write('opened-files', files);
   write('scenario-links', await makeScenarioLinks());
-  const { gradebookCalls, savedPages } = await withPage(async (visit) => {
+  const { callsAfterPage, savedPages } = await withPage(async (visit) => {
     write('embeds', await makeEmbeds(visit, links));
     const study = [
       ...(await makeStudy(visit, folder)),
@@ -69,7 +71,8 @@ export async function writeSamples(folder: string, commit: string): Promise<void
     ];
     const gradebooks = await makeGradebooks(visit, folder);
     write('study', [...study, ...gradebooks.stored]);
-    write('course', await makeCourse(visit, folder));
+    const charts = await makeChartLessons(visit, folder);
+    write('course', [...(await makeCourse(visit, folder)), ...charts.course]);
     write('screens', [
       ...(await makeScreens(visit, folder)),
       ...(await makeToolScreens(visit, folder)),
@@ -84,7 +87,7 @@ export async function writeSamples(folder: string, commit: string): Promise<void
       await makeLateClientsLink(),
       ...live.links,
     ]);
-    return { gradebookCalls: gradebooks.calls, savedPages: await makeSavedPages(visit, folder) };
+    return { callsAfterPage: [...gradebooks.calls, ...charts.calls], savedPages: await makeSavedPages(visit, folder) };
   });
   const ofRun = files.slice(0, 1).map(({ file }) => file);
   write('html-files', [
@@ -108,6 +111,7 @@ export async function writeSamples(folder: string, commit: string): Promise<void
     ...(await makeFigureCalls(folder)),
     ...(await makeUnfoldedCalls(folder)),
     ...(await makeExperimentCalls(folder)),
-    ...gradebookCalls,
+    ...(await makeNotationCalls(folder)),
+    ...callsAfterPage,
   ]);
 }

@@ -29,6 +29,7 @@ it('finds the releases by their folders', () => {
     expect.arrayContaining([
       '243f39a2',
       '3ce99f8c',
+      '3ce99f8c-more',
       '5d6ba22c',
       '5d6ba22c-more',
       '9b521261',
