@@ -1,7 +1,10 @@
 import type { Cause } from '../../../engine/contract/cause';
 import { createTranslator } from '../../../engine/i18n/translator';
 import { worldAt } from '../../../engine/kernel/run';
+import { toArray } from '../../../engine/kernel/vector';
 import { nameIn, processOf } from '../../../engine/kernel/world';
+import { tell } from '../../../engine/story/telling';
+import { playedIn } from './played';
 
 const t = createTranslator('en');
 const textOf = (part) => (typeof part === 'string' ? part : (part.label ?? t(part)));
@@ -10,6 +13,14 @@ const textOf = (part) => (typeof part === 'string' ? part : (part.label ?? t(par
 export const causeText = ({ parts, note }: Cause): string =>
   parts.map(({ shows, label }) => textOf(shows) + (label ? ` (${textOf(label)})` : '')).join(' ') +
   (note ? `; ${t(note)}` : '');
+
+/** The causes in the story of a scenario, each with the kind of its claim and the card that shows it. */
+export function causesIn(entry, scenario: string): readonly string[] {
+  const trace = playedIn(entry, scenario);
+  return toArray(tell(trace, entry.story).scenes).flatMap(({ claim: { kind, cause } }) =>
+    cause ? `${kind} at ${nameIn(trace, cause.process)}: ${causeText(cause)}` : [],
+  );
+}
 
 /** The claims of these kinds that lack a cause, and the causes that are not among the texts that the world allows. */
 export const falseCauses = ({ trace, scenes }, kinds: readonly string[], allowed): readonly string[] =>
