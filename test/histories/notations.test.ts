@@ -137,6 +137,14 @@ describe('calls and answers', () => {
     expect(read(text)).toMatchObject({ lines: ['P0 2.. write "k" 1'], remarks: { fields: { fields: ':node' } } });
   });
 
+  it.each([
+    ['info', ['P0 1.. write x 1', 'P1 3..4 read x nil']],
+    ['fail', ['P1 3..4 read x nil']],
+  ])('accepts any text as the value of a row with :%s', (type, lines) => {
+    const rows = `${call('write', 1, 'timed out after "5 s', type)}1 :invoke :read nil\n1 :ok :read nil`;
+    expect(read(rows).lines).toEqual(lines);
+  });
+
   it('counts what it leaves out of a log', () => {
     const rows = `:nemesis\t:info\t:start\t#<odd\n${call('write', 1)}`.replace(
       /^(?=.)/gm,

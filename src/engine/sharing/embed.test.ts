@@ -36,6 +36,11 @@ describe('the address of an embedded page', () => {
     expect(read).toMatchObject({ ok: false, problems: [{ id: 'sharing.embed.parameter', values: { name } }] });
   });
 
+  it('can show a single step, but cannot end before it begins', () => {
+    expect(readEmbed('?embed&from=5&to=5')).toMatchObject({ ok: true, embed: { from: 5, to: 5 } });
+    expect(readEmbed('?embed&from=5&to=4')).toMatchObject({ ok: false, problems: [{ id: 'sharing.embed.range' }] });
+  });
+
   it('reports every mistake', () => {
     const read = readEmbed('?embed&from=9&to=3&lang=xx');
     expect(read.ok ? [] : read.problems.map(({ id }) => id)).toEqual([
