@@ -10,7 +10,9 @@ const seeded = [
 const long = [
   '{src,test,scripts}/**/*.long.test.{ts,tsx}',
   // Random runs, mutants, and recordings of real servers.
-  'src/protocols/*/test/{properties,story,conformance,vectors}/*.test.ts',
+  'src/protocols/*/test/{properties,story,vectors}/*.test.ts',
+  // ZooKeeper's vectors test single rules, and take almost no time.
+  'src/protocols/*/test/conformance/!(vectors).test.ts',
   'src/protocols/*/test/{story,reasons,decided,slow-writes}.test.ts',
   'test/{properties/*,kernel/trace,kernel/vector}.test.ts',
   'test/*/{mutations,properties,round-trip,broken-links,inherited-words,homework-code}.test.ts',
@@ -29,6 +31,7 @@ const long = [
   'test/course/{lessons,decks,stop-names,switches}.test.ts',
   'test/{study/homework,study/pose,study/syllabus,input/answers}.test.ts',
   'src/features/search/ui/search.test.ts',
+  'src/app/{costs/costs.test.tsx,checker/overviews.test.ts}',
   'src/cli/lesson.test.ts',
   // They draw or write every step of many runs.
   'test/trace-formats/{writers,report}.test.ts',
@@ -37,6 +40,18 @@ const long = [
   'src/protocols/*/test/{comparison,questions-words,commit-words,live-znodes}.test.ts',
   'src/protocols/*/panels/comparison/*-text.test.ts',
   'src/state/page/*/{put-beside,speaker-notes}.test.ts',
+  'src/protocols/*/test/{page,views}.test.tsx',
+  'src/protocols/*/test/znodes-view.test.ts',
+  'src/features/share/pictures/{stage-svg.test.ts,rules-off.test.tsx}',
+  'src/features/course/ui/picture/stop-picture.test.tsx',
+  'test/{real-logs/observed-run,trace-formats/default-title}.test.ts',
+  // They play many runs to check one tool or one screen.
+  'src/engine/findings/plan.test.ts',
+  'src/protocols/*/test/{console,run-questions}.test.ts',
+  'src/protocols/zookeeper/explain/questions/{election,broadcast}.test.ts',
+  'src/state/{player/acts/completion,page/compare/lock-step,page/talk/walk}.test.ts',
+  'src/ui/{views/network/sliders,layout/layout-of}.test.ts',
+  'test/{play/buttons,scenarios/comparisons,course/ready-questions}.test.ts',
   // They read large inputs, start many processes, or build the project.
   'test/{input/limits,real-logs/command,real-logs/one-log,trace-formats/replay,scenarios/formats}.test.ts',
   'test/{study,checker,scenarios}/cli.test.ts',
