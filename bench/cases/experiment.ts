@@ -2,7 +2,7 @@ import { entries } from '../../src/cli/entries';
 import type { ChartSpec } from '../../src/engine/experiments/chart-spec';
 import { type Measurements, type Plan, planChart, runChart } from '../../src/engine/experiments/run-chart';
 import { withoutWorldCache } from '../../src/engine/kernel/world-cache';
-import { finish } from '../../src/engine/messages/finish';
+import { finish } from '../../src/engine/runs/work';
 import { stopwatch } from '../stopwatch';
 import { heapAfterCollection } from './retained';
 

@@ -14,7 +14,7 @@ import {
 import type { LanguageTag } from '../engine/i18n/languages';
 import { createTranslator } from '../engine/i18n/translator';
 import type { Sentence } from '../engine/kernel/sentence';
-import { finish } from '../engine/messages/finish';
+import { finish } from '../engine/runs/work';
 import type { Answer } from './contract';
 import type { ExperimentRequest } from './experiment-arguments';
 import { experimentText } from './experiment-text';

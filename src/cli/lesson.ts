@@ -13,7 +13,7 @@ import { lessonMarkdown, paragraphsOf } from '../engine/lessons/lesson-paragraph
 import { titleOf } from '../engine/lessons/lesson-text';
 import { performLesson, performShipped } from '../engine/lessons/perform-lesson';
 import type { Library } from '../engine/lessons/staging';
-import { finish } from '../engine/messages/finish';
+import { finish } from '../engine/runs/work';
 import { succeed } from '../engine/questions/mistake';
 import { packages } from '../protocols/packages';
 import type { Request } from './arguments';

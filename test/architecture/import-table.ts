@@ -71,7 +71,7 @@ const table: Readonly<Record<string, readonly string[]>> = {
   'engine/runs/counted-write': engine('kernel scenario story'),
   'engine/runs/crash-points/outcome': engine('kernel story'),
   'engine/runs/network': engine('kernel text'),
-  'engine/runs/playable-part': engine('kernel scenario story'),
+  'engine/runs/run-to-rest': engine('kernel story'),
   'engine/runs/resized-cluster': engine('kernel scenario i18n/languages'),
   'engine/trace-formats': [...engine('kernel text i18n/translator story messages runs'), 'yaml', 'valibot'],
   'engine/checker': ['engine/kernel'],

@@ -7,7 +7,7 @@ import { shippedScenarios } from '../../src/cli/shipped';
 import { createTranslator } from '../../src/engine/i18n/translator';
 import { figurePages } from '../../src/engine/messages/figure/figure-pages';
 import { pictureFile } from '../../src/engine/messages/figure/picture-file';
-import { finish } from '../../src/engine/messages/finish';
+import { finish } from '../../src/engine/runs/work';
 import { currentTrace } from '../../src/engine/runs/selectors';
 import { escaped } from '../../src/engine/text/markup';
 import { chapterRanges } from '../../src/engine/trace-formats/chapter-ranges';

@@ -7,7 +7,7 @@ import { evenColumns } from '../../src/engine/messages/diagram/lanes';
 import { diagramAt, layOut } from '../../src/engine/messages/diagram/live-layout';
 import { stillDiagramInParts } from '../../src/engine/messages/diagram/still-diagram';
 import { exchangeOf } from '../../src/engine/messages/exchange';
-import { finish } from '../../src/engine/messages/finish';
+import { finish } from '../../src/engine/runs/work';
 import { act, at, ms, order, p1, p2, p3, toy, toySetup } from '../kernel/toy';
 
 const send = (to, text) => ({ type: 'send', to, connection: null, message: { type: 'HINT', text } });

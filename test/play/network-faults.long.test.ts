@@ -3,7 +3,7 @@ import { protocolTabs } from '../../src/app/protocol-tabs';
 import { entries } from '../../src/cli/entries';
 import { toArray } from '../../src/engine/kernel/vector';
 import { sidesOf } from '../../src/engine/kernel/world';
-import { finish } from '../../src/engine/messages/finish';
+import { finish } from '../../src/engine/runs/work';
 import { loadCrashTable } from '../../src/engine/runs/crash-points/list';
 import { losses, presets } from '../../src/engine/runs/network';
 import { clusterOf, clusterWithPreset, resizedCluster } from '../../src/engine/runs/resized-cluster';

@@ -4,7 +4,7 @@ import { extend, intervene } from '../../src/engine/kernel/run';
 import { isRunning, nameIn } from '../../src/engine/kernel/world';
 import type { AnyTrace } from '../../src/engine/runs/any-trace';
 import { runLine } from '../../src/engine/runs/command-line';
-import { nextForeseen } from '../../src/engine/runs/foresee';
+import { crashPointRules, stepOrStop } from '../../src/engine/runs/run-to-rest';
 import { randomNumbers } from '../play/random-presses';
 import { runOf } from './runs';
 import { serverData } from './server-data';
@@ -48,7 +48,8 @@ export function randomPlay(setup: string, seed: number, extras: readonly string[
   };
   const settle = (): void => {
     if (world().hand) run(40);
-    while (!entry.dialect.retriesInVain?.(pasts.at(-1)) && add(nextForeseen(pasts.at(-1), entry)));
+    const next = () => stepOrStop(pasts.at(-1), entry, crashPointRules(pasts.at(-1)));
+    for (let longer = next(); typeof longer !== 'string' && add(longer); ) longer = next();
   };
   const write = (fallback: string): void => {
     const id = world().requests.length;

@@ -3,7 +3,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { provideSandbox } from '../../src/engine/kernel/decision';
 import { formulaOptions, macrosOf } from '../../src/engine/lessons/formulas';
 import { phrasesOfStop } from '../../src/engine/lessons/stop-text';
-import { finish } from '../../src/engine/messages/finish';
+import { finish } from '../../src/engine/runs/work';
 import { listPoints, loadCrashTable } from '../../src/engine/runs/crash-points/list';
 import { startAt } from '../../src/engine/runs/crash-points/start';
 import { strike } from '../../src/engine/runs/crash-points/strike';

@@ -2,7 +2,7 @@ import { checkCharts } from '../../engine/lessons/check-charts';
 import { fileId } from '../../engine/lessons/file-id';
 import { inLanguage, titleOf } from '../../engine/lessons/lesson-text';
 import { longestPictures, mostPictureBytes, totalLength } from '../../engine/lessons/pictures';
-import { finish } from '../../engine/messages/finish';
+import { finish } from '../../engine/runs/work';
 import type { Content } from '../../engine/sharing/one-file/content';
 import { forStudents, warningsAbout } from '../../features/lecture/model/for-students';
 import { readShippedLesson, shippedLessonFiles } from '../lesson-files';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { entries } from '../../cli/entries';
-import { finish } from '../messages/finish';
+import { finish } from '../runs/work';
 import { defaultSpec, printSpec, readSpec } from './chart-spec';
 import { timedLane } from './lanes';
 import { planChart } from './run-chart';

@@ -1,9 +1,9 @@
+import { type Work } from '../runs/work';
 import type { ProtocolEntry } from '../contract/entry';
 import { assert } from '../kernel/assert';
-import type { Work } from '../runs/crash-points/work';
 import type { Fields } from './chart-spec';
 import { commonTiming } from './experiment';
-import { type Recording, runToRest, startRecording, withLines } from './recording';
+import { type Recording, runSettled, startRecording, withLines } from './recording';
 
 /** A cluster that experiments compare with others. The same process leads in every run. */
 export interface ComparedCluster {
@@ -47,7 +47,7 @@ export function* idleCluster(
   entries: readonly ProtocolEntry[],
 ): Work<Recording> {
   const begun = withLines(startRecording({ ...cluster.fields, seed, timing: commonTiming }, entries), ...cluster.start);
-  const { recording, isReached } = yield* runToRest(begun, 60_000_000);
+  const { recording, isReached } = yield* runSettled(begun, 60_000_000);
   assert(isReached, 'a cluster without a fault settles');
   return recording;
 }

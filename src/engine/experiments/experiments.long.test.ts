@@ -3,7 +3,7 @@ import { entries } from '../../cli/entries';
 import { languages } from '../i18n/languages';
 import { createTranslator } from '../i18n/translator';
 import { at, last, toArray } from '../kernel/vector';
-import { finish } from '../messages/finish';
+import { finish } from '../runs/work';
 import { foresee } from '../runs/foresee';
 import { perform } from '../scenario/play';
 import { readScript } from '../scenario/read-script';

@@ -1,7 +1,7 @@
+import { type Work } from '../runs/work';
 import type { ProtocolEntry } from '../contract/entry';
 import { diceOf } from '../kernel/dice';
 import type { Sentence } from '../kernel/sentence';
-import type { Work } from '../runs/crash-points/work';
 import { networkOf } from '../runs/network';
 import type { Lane } from './chart-data';
 import { type ChartSpec, type Checked, type Fields, refusal, variantIn } from './chart-spec';

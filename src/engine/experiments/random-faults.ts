@@ -1,9 +1,9 @@
+import { type Work } from '../runs/work';
 import type { ProtocolEntry } from '../contract/entry';
 import type { Receipt } from '../contract/receipt';
 import { type Dice, diceOf } from '../kernel/dice';
 import { last, slice } from '../kernel/vector';
 import { isRunning, nameIn } from '../kernel/world';
-import type { Work } from '../runs/crash-points/work';
 import { receiptOf } from '../story/receipts';
 import type { Lane } from './chart-data';
 import { type Fields, variantIn } from './chart-spec';
@@ -17,7 +17,7 @@ import {
   type Trial,
 } from './experiment';
 import { chartDotOf, outcomeDots, outcomeText } from './lanes';
-import { lastAct, type Recording, runFor, runToRest, startRecording, withLines } from './recording';
+import { lastAct, type Recording, runFor, runSettled, startRecording, withLines } from './recording';
 
 /** Each period has one fault. These numbers count writes. */
 const load = { periods: 6, period: 25, faultAfter: 7, repairAfter: 20 };
@@ -108,7 +108,7 @@ export function* writeThroughFaults(
 ): Work<Trial> {
   const dice = diceOf(seed, 'faults');
   const cluster = startRecording({ ...fields, servers: 5, seed, timing: commonTiming }, entries);
-  let { recording } = yield* runToRest(cluster, limitMicros);
+  let { recording } = yield* runSettled(cluster, limitMicros);
   const begunAt = recording.clock;
   const nowMs = (): number => (recording.clock - begunAt) / 1000;
   const acts: number[] = [];
@@ -127,7 +127,7 @@ export function* writeThroughFaults(
     if (i % load.period === load.repairAfter) recording = withLines(yield* runFor(recording, 500 * gapMs), repair);
     recording = yield* runFor(recording, begunAt + 1000 * gapMs * (i + 1) - recording.clock);
   }
-  ({ recording } = yield* runToRest(recording, limitMicros));
+  ({ recording } = yield* runSettled(recording, limitMicros));
   const dots: OutcomeDot[] = [];
   for (const { id } of slice(recording.trace.head.world.requests)) {
     const outcome = outcomeOf(receiptOf(recording.trace, recording.entry, id));

@@ -1,3 +1,5 @@
+import { runToRest } from '../runs/run-to-rest';
+import { type Work } from '../runs/work';
 import type { ProtocolEntry } from '../contract/entry';
 import { assert } from '../kernel/assert';
 import { type Instant, instant } from '../kernel/ids';
@@ -5,7 +7,6 @@ import { runLimits } from '../kernel/limits';
 import { begin, extend } from '../kernel/run';
 import type { AnyTrace } from '../runs/any-trace';
 import { runLine } from '../runs/command-line';
-import type { Work } from '../runs/crash-points/work';
 import { asRead } from '../runs/front-matter-text';
 import { writeDuration } from '../scenario/quantities';
 import { readParts } from '../scenario/script';
@@ -82,15 +83,10 @@ export function* runUntil(
 }
 
 /** Adds `run settled`. If the cluster does not settle within the limit, it adds `run SPAN` instead. */
-export function* runToRest(start: Recording, limitMicros: number): Work<Waited> {
-  const limit = instant(start.clock + limitMicros);
-  let { trace } = start;
-  while (!start.entry.dialect.isSettled(trace)) {
-    const next = isFull(trace) ? null : extend(trace, limit);
-    if (next === null) return { recording: yield* runFor(start, limitMicros), isReached: false };
-    trace = next;
-    if (trace.steps.length % stepsInPart === 0) yield;
-  }
+export function* runSettled(start: Recording, limitMicros: number): Work<Waited> {
+  const rules = { mostSteps, until: instant(start.clock + limitMicros) };
+  const { trace, reason } = yield* runToRest(start.trace, start.entry, rules);
+  if (reason !== 'atRest') return { recording: yield* runFor(start, limitMicros), isReached: false };
   const clock = instant(Math.max(start.clock, trace.head.world.now));
   return { recording: { ...start, lines: [...start.lines, 'run settled'], trace, clock }, isReached: true };
 }
@@ -101,4 +97,5 @@ export const lastAct = ({ trace }: Recording): number => trace.interventions.len
 const wholeMs = (micros: number): number => 1000 * Math.max(1, Math.ceil(micros / 1000));
 
 /** It leaves room for a few acts, because a scenario refuses them at the limit. */
-const isFull = ({ steps }: AnyTrace): boolean => steps.length >= runLimits.steps - 1000;
+const mostSteps = runLimits.steps - 1000;
+const isFull = ({ steps }: AnyTrace): boolean => steps.length >= mostSteps;

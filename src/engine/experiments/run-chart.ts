@@ -1,7 +1,7 @@
+import { type Work } from '../runs/work';
 import type { ProtocolEntry } from '../contract/entry';
 import { assert } from '../kernel/assert';
 import { currentRevision } from '../kernel/revision';
-import type { Work } from '../runs/crash-points/work';
 import { asRead, frontMatterText } from '../runs/front-matter-text';
 import type { Parts } from '../scenario/parts';
 import type { ChartData, ChartDot } from './chart-data';

@@ -1,16 +1,12 @@
+import { finish } from './work';
+import { newClusterRules, runToRest } from './run-to-rest';
 import type { ProtocolEntry } from '../contract/entry';
 import { assert } from '../kernel/assert';
-import { instant } from '../kernel/ids';
-import { runLimits } from '../kernel/limits';
-import { begin, extend } from '../kernel/run';
+import { begin } from '../kernel/run';
 import { execute } from '../scenario/execute';
 import { readParts } from '../scenario/script';
-import { isFutile } from '../story/failed-rounds';
 import type { AnyTrace } from './any-trace';
 import type { ScenarioSource } from './registry';
-
-/** A healthy cluster comes to rest in far fewer steps, even if it loses messages. */
-const mostSteps = ({ setup }: AnyTrace): number => 200 + 20 * setup.processes.length ** 2;
 
 /**
  * Cuts a scenario of acts and `run settled` before the first command that is refused, or keeps failing before it comes to
@@ -36,10 +32,7 @@ export function playablePart({ id, parts }: ScenarioSource, entry: ProtocolEntry
   return { id, parts: { ...parts, fields, lines: parts.lines.slice(0, lines) } };
 }
 
-function settled(start: AnyTrace, { dialect, story }: ProtocolEntry): AnyTrace | null {
-  const [most, until] = [start.steps.length + mostSteps(start), instant(start.head.world.now + runLimits.patience)];
-  let trace: AnyTrace | null = start;
-  while (trace !== null && !dialect.isSettled(trace))
-    trace = trace.steps.length < most && !isFutile(trace, story) ? extend(trace, until) : null;
-  return trace;
+function settled(start: AnyTrace, entry: ProtocolEntry): AnyTrace | null {
+  const { trace, reason } = finish(runToRest(start, entry, newClusterRules(start)));
+  return reason === 'atRest' ? trace : null;
 }

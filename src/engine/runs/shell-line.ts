@@ -1,5 +1,6 @@
+import { finish } from './work';
+import { runToRest } from './run-to-rest';
 import type { ProtocolEntry } from '../contract/entry';
-import { isAtRest } from '../contract/is-at-rest';
 import type { Printed, Shell, Shown, Typed } from '../contract/shell';
 import { instant, type ProcessId } from '../kernel/ids';
 import { runLimits } from '../kernel/limits';
@@ -127,21 +128,20 @@ function meaningOf(line: string, { shell, entry, trace, user, memory }: Seat): S
 const aftermath = 2_000_000;
 
 /** Runs until the last request has its outcome, and then until the run is at rest. */
-export function untilAnswered(trace: AnyTrace, { dialect }: ProtocolEntry): AnyTrace {
-  const isAnswered = ({ head }: AnyTrace): boolean => last(head.world.requests)?.outcome !== null;
-  const answered = runUntil(trace, runLimits.patience, isAnswered);
-  return isAnswered(answered) ? runUntil(answered, aftermath, (each) => isAtRest(each, dialect)) : trace;
+export function untilAnswered(trace: AnyTrace, entry: ProtocolEntry): AnyTrace {
+  const answered = runToAnswer(trace);
+  if (answered === null) return trace;
+  const rules = { mostSteps: runLimits.steps, until: instant(answered.head.world.now + aftermath) };
+  return finish(runToRest(answered, entry, rules)).trace;
 }
 
-function runUntil(trace: AnyTrace, span: number, isReached: (trace: AnyTrace) => boolean): AnyTrace {
-  const limit = instant(trace.head.world.now + span);
-  let longest = trace;
-  while (longest.steps.length < runLimits.steps && !isReached(longest)) {
-    const next = extend(longest, limit);
-    if (next === null) break;
-    longest = next;
-  }
-  return longest;
+/** Null if no answer comes. */
+function runToAnswer(start: AnyTrace): AnyTrace | null {
+  const limit = instant(start.head.world.now + runLimits.patience);
+  let trace: AnyTrace | null = start;
+  while (trace !== null && last(trace.head.world.requests)?.outcome === null)
+    trace = trace.steps.length < runLimits.steps ? extend(trace, limit) : null;
+  return trace;
 }
 
 /** The line with as much of its last word as all choices share. */

@@ -5,7 +5,7 @@ import { exchangeOf } from '../messages/exchange';
 import { figureInParts } from '../messages/figure/figure';
 import { pictureInParts, pictureWidth } from '../messages/figure/picture';
 import { pictureFile } from '../messages/figure/picture-file';
-import { finish } from '../messages/finish';
+import { finish } from '../runs/work';
 import type { AnyTrace } from '../runs/any-trace';
 import { chaptersWithin } from './report/chapters-within';
 import { clipped, wholeRun } from './step-range';

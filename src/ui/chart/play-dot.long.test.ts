@@ -4,7 +4,7 @@ import { defaultSpec } from '../../engine/experiments/chart-spec';
 import { chartOf, planChart, runChart, scenarioOf } from '../../engine/experiments/run-chart';
 import { createTranslator } from '../../engine/i18n/translator';
 import { at } from '../../engine/kernel/vector';
-import { finish } from '../../engine/messages/finish';
+import { finish } from '../../engine/runs/work';
 import { currentTrace } from '../../engine/runs/selectors';
 import { outageOf } from '../../engine/story/outage';
 import { createPage } from '../../state/page/create-page';

@@ -1,7 +1,7 @@
+import { type Work } from '../work';
 import { listPoints } from './list';
 import { type CrashStart, type Origin, startAt, startingSteps } from './start';
 import { strike } from './strike';
-import type { Work } from './work';
 
 /** The newest start from which all points can be reached, or else the most. */
 export function* commonStart(origin: Origin): Work<CrashStart> {

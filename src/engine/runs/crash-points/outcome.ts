@@ -1,3 +1,5 @@
+import { crashPointRules, runToRest } from '../run-to-rest';
+import { type Work } from '../work';
 import type { Aftermath, CrashOutcome } from '../../contract/crash-point';
 import { isRunning, nameIn } from '../../kernel/world';
 import { receiptOf } from '../../story/receipts';
@@ -5,7 +7,7 @@ import type { AnyTrace } from '../any-trace';
 import { repairs } from '../repairs';
 import type { CrashStart } from './start';
 import { type Strike, storyAfter } from './strike';
-import { runToRest, type Work, withAct, withRequest } from './work';
+import { withAct, withRequest } from './with-act';
 
 const outcomes = new WeakMap<Strike, CrashOutcome>();
 
@@ -17,7 +19,8 @@ export function* outcomeOf(start: CrashStart, struck: Strike): Work<CrashOutcome
   const { entry, table } = start;
   const broken = yield* storyAfter(struck, entry);
   const asked = table.needsNextRequest ? withRequest(broken, entry) : null;
-  const later = yield* runToRest(asked ?? repairs(broken.head.world).reduce(withAct, broken), entry);
+  const next = asked ?? repairs(broken.head.world).reduce(withAct, broken);
+  const { trace: later } = yield* runToRest(next, entry, crashPointRules(next));
   const repair = struck.point.fault === 'cut' ? 'heal' : 'restart';
   const outcome: CrashOutcome = {
     victim: nameIn(broken, struck.victim),

@@ -1,3 +1,5 @@
+import { crashPointRules, runToRest } from '../run-to-rest';
+import { cached, type Work } from '../work';
 import type { CrashTable } from '../../contract/crash-point';
 import type { ProtocolEntry } from '../../contract/entry';
 import { isByHand } from '../../kernel/by-hand';
@@ -5,7 +7,7 @@ import { type StepIndex, stepIndex } from '../../kernel/ids';
 import { rewind } from '../../kernel/run';
 import { at, toArray } from '../../kernel/vector';
 import type { AnyTrace } from '../any-trace';
-import { cached, runToRest, type Work, withAct } from './work';
+import { withAct } from './with-act';
 
 /** A step of the user's run. */
 export interface Origin {
@@ -30,7 +32,8 @@ export function* startAt(origin: Origin, step: StepIndex = origin.step): Work<Cr
 
 function* restAfter({ trace, entry }: Origin, step: StepIndex): Work<AnyTrace> {
   const past = rewind(trace, step);
-  return yield* runToRest(isByHand(past.head.world) ? withAct(past, { type: 'byHand', isOn: false }) : past, entry);
+  const free = isByHand(past.head.world) ? withAct(past, { type: 'byHand', isOn: false }) : past;
+  return (yield* runToRest(free, entry, crashPointRules(free))).trace;
 }
 
 const mostReplays = 8;

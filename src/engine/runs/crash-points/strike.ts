@@ -1,3 +1,5 @@
+import { crashPointRules, runToRest, stepOrStop } from '../run-to-rest';
+import { cached, type Work } from '../work';
 import { type CrashPoint, holdBack, type Progress } from '../../contract/crash-point';
 import type { ProtocolEntry } from '../../contract/entry';
 import type { Act } from '../../kernel/act';
@@ -9,7 +11,7 @@ import { isRunning, processOf } from '../../kernel/world';
 import type { AnyTrace, AnyWorld } from '../any-trace';
 import { endOf, lastStep } from '../timeline';
 import type { CrashStart } from './start';
-import { cached, nextStep, runToRest, type Work, withAct, withRequest } from './work';
+import { withAct, withRequest } from './with-act';
 
 /** The usual request, interrupted at a crash point. */
 export interface Strike extends Progress {
@@ -50,7 +52,8 @@ function* runToPoint(
       const struck = withAct(trace, faultOf(point, progress));
       return struck === trace ? null : { ...progress, point, trace: struck, askedAt, struckAt: lastStep(struck) };
     }
-    const next = nextStep(trace, entry);
+    const stepped = stepOrStop(trace, entry, crashPointRules(trace));
+    const next: AnyTrace | null = typeof stepped === 'string' ? null : stepped;
     // A message gets its first delay when it leaves, and another whenever it is about to arrive.
     const early = entries(world.agenda).find(
       (item) =>
@@ -73,7 +76,7 @@ let stories: readonly { readonly struck: Strike; readonly trace: AnyTrace }[] = 
 export function* storyAfter(struck: Strike, entry: ProtocolEntry): Work<AnyTrace> {
   const known = stories.find((each) => each.struck === struck);
   if (known !== undefined) return known.trace;
-  const trace = yield* runToRest(struck.trace, entry);
+  const { trace } = yield* runToRest(struck.trace, entry, crashPointRules(struck.trace));
   stories = [...stories, { struck, trace }].slice(-mostStories);
   return trace;
 }

@@ -1,7 +1,7 @@
 import { isHoldBack } from '../../../engine/contract/crash-point';
 import type { StepIndex } from '../../../engine/kernel/ids';
 import { toArray } from '../../../engine/kernel/vector';
-import { finish } from '../../../engine/messages/finish';
+import { finish } from '../../../engine/runs/work';
 import type { AnyTrace } from '../../../engine/runs/any-trace';
 import { commandText } from '../../../engine/runs/command-text';
 import type { CrashStart } from '../../../engine/runs/crash-points/start';

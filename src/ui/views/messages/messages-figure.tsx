@@ -8,7 +8,7 @@ import { stillDiagramInParts } from '../../../engine/messages/diagram/still-diag
 import { excerptOf, participantsOf } from '../../../engine/messages/excerpt';
 import { exchangeOf } from '../../../engine/messages/exchange';
 import type { Exchange } from '../../../engine/messages/exchange-types';
-import { finish } from '../../../engine/messages/finish';
+import { finish } from '../../../engine/runs/work';
 import { readBothLanguages } from '../../../engine/questions/figure-plan';
 import type { RunFigure } from '../../../engine/questions/run-figure';
 import { type DrawnFigure, type FigureContext, figureWidth } from '../answer-figure';

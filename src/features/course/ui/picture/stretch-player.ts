@@ -1,3 +1,4 @@
+import { runToRest, scenarioRules } from '../../../../engine/runs/run-to-rest';
 import type { Instant } from '../../../../engine/kernel/ids';
 import { toArray } from '../../../../engine/kernel/vector';
 import type { PerformedStop } from '../../../../engine/lessons/perform-lesson';
@@ -5,7 +6,7 @@ import { isAsking, stretchOf } from '../../../../engine/lessons/position';
 import { shownStart } from '../../../../engine/lessons/shown-start';
 import type { Stretch } from '../../../../engine/lessons/staging';
 import type { AnyTrace } from '../../../../engine/runs/any-trace';
-import { foresee, nextForeseen } from '../../../../engine/runs/foresee';
+import { foresee } from '../../../../engine/runs/foresee';
 import { currentTrace } from '../../../../engine/runs/selectors';
 import { lastStep } from '../../../../engine/runs/timeline';
 import { secondAt } from '../../../../engine/story/reading';
@@ -67,11 +68,10 @@ export function shownTrace({ entry, trace }: Stretch, isSealed: boolean): AnyTra
 }
 
 function* foreseeInParts({ entry, trace }: Stretch): Generator<void> {
-  for (let longest = trace; !futures.has(trace); yield) {
-    const next = nextForeseen(longest, entry);
-    if (next === null) futures.set(trace, longest);
-    else longest = next;
-  }
+  if (futures.has(trace)) return;
+  const { trace: whole } = yield* runToRest(trace, entry, scenarioRules(trace));
+  // The picture can have needed its future in the meantime.
+  if (!futures.has(trace)) futures.set(trace, whole);
 }
 
 /** Tells the runs of these stops in parts. Otherwise each picture would tell its run at once when it appears. */
