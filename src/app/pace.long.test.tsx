@@ -21,8 +21,9 @@ import { buttonsOf, pressButton } from '../state/player/acts/buttons';
 import { liveCluster } from '../state/player/live/live-fixture';
 import { sourceOf } from '../state/player/source-fixture';
 import { tooBrief, watchHeadlines } from '../state/player/story/headlines-fixture';
+import { narrationOf } from '../state/player/story/narration-of';
 import { playsQuickly } from '../state/player/story/pace';
-import { headlineScene, playedRun, quickRun } from '../state/player/story/played-run';
+import { headlineScene, playedRun } from '../state/player/story/played-run';
 import { currentScene, toldRun } from '../state/player/story/told-run';
 import { Speed } from '../ui/band/speed';
 import { ask, askedClaim, openQuestion, stopAsking } from '../ui/caption/asking';
@@ -70,7 +71,7 @@ describe('the run of a tab', () => {
   it.each(tabRuns)('sends a message within half a second, under its opening sentence: %s', (id) => {
     const { get } = visit(id);
     get().play();
-    const { telling, reading, keys, opening } = quickRun(get());
+    const { telling, reading, keys, opening } = narrationOf(get()).quick();
     const sent = Math.min(
       ...toArray(telling.flights).flatMap(({ sentAt, tokens }) =>
         sentAt >= get().playhead && tokens.length > 0 ? sentAt : [],

@@ -13,8 +13,8 @@ import { lessonMarkdown, paragraphsOf } from '../engine/lessons/lesson-paragraph
 import { titleOf } from '../engine/lessons/lesson-text';
 import { performLesson, performShipped } from '../engine/lessons/perform-lesson';
 import type { Library } from '../engine/lessons/staging';
-import { finish } from '../engine/runs/work';
 import { succeed } from '../engine/questions/mistake';
+import { finish } from '../engine/runs/work';
 import { packages } from '../protocols/packages';
 import type { Request } from './arguments';
 import type { Answer } from './contract';

@@ -16,7 +16,7 @@ const playerState = within('state/player', 'contract position');
 /** A folder imports only from those before it. That includes types and `import()`, but not tests and fixtures. */
 export const order = [
   ...engine(
-    'kernel contract text i18n scenario histories story messages runs trace-formats checker findings exam sharing questions experiments lessons',
+    'kernel contract text i18n scenario histories story messages runs narration trace-formats checker findings exam sharing questions experiments lessons',
   ),
   ...playerFolders,
   ...within('state', 'player page'),
@@ -31,7 +31,7 @@ export const order = [
 ];
 
 /** What the stores are built on. Whoever may import a store may import these too. */
-const belowPlayer = engine('kernel scenario story messages runs i18n');
+const belowPlayer = engine('kernel scenario story messages runs narration i18n');
 const belowPage = [
   ...belowPlayer,
   ...engine('histories checker findings exam questions experiments lessons'),
@@ -73,7 +73,8 @@ const table: Readonly<Record<string, readonly string[]>> = {
   'engine/runs/network': engine('kernel text'),
   'engine/runs/run-to-rest': engine('kernel story'),
   'engine/runs/resized-cluster': engine('kernel scenario i18n/languages'),
-  'engine/trace-formats': [...engine('kernel text i18n/translator story messages runs'), 'yaml', 'valibot'],
+  'engine/narration': engine('kernel i18n story runs'),
+  'engine/trace-formats': [...engine('kernel text i18n/translator story messages runs narration'), 'yaml', 'valibot'],
   'engine/checker': ['engine/kernel'],
   'engine/findings': [...belowPlayer, 'engine/checker'],
   'engine/exam': engine('kernel scenario runs checker findings'),
@@ -168,7 +169,7 @@ const table: Readonly<Record<string, readonly string[]>> = {
   'features/course/ui/lesson/typeset': [...engine('kernel lessons'), 'temml', '@fontsource/stix-two-math'],
   'features/course/ui/pdf/pdfjs': ['ui', 'pdfjs-dist'],
   'features/lecture/model': [
-    ...engine('kernel scenario runs story trace-formats questions experiments/chart-spec lessons sharing'),
+    ...engine('kernel scenario runs story narration trace-formats questions experiments/chart-spec lessons sharing'),
     ...models('practice'),
     'valibot',
   ],

@@ -12,8 +12,8 @@ import { chartOf, planChart, runChart } from '../../src/engine/experiments/run-c
 import { phrasesIn } from '../../src/engine/lessons/blocks';
 import { checkCharts, withDrawableCharts } from '../../src/engine/lessons/check-charts';
 import { plainText } from '../../src/engine/lessons/lesson';
-import { finish } from '../../src/engine/runs/work';
 import { newStepCount } from '../../src/engine/questions/limits';
+import { finish } from '../../src/engine/runs/work';
 import { emptyTemplate } from '../../src/engine/sharing/one-file/template-fixture';
 import { templatePath } from '../../src/engine/sharing/one-file/template-path';
 import { publicText } from '../../src/features/class/ui/lecture-parcel';

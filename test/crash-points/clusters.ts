@@ -1,6 +1,6 @@
 import type { Aftermath, CrashOutcome } from '../../src/engine/contract/crash-point';
-import { finish } from '../../src/engine/runs/work';
 import { loadCrashTable } from '../../src/engine/runs/crash-points/list';
+import { finish } from '../../src/engine/runs/work';
 import { type CrashSheet, fillSheet } from '../../src/state/player/acts/crash-sheet';
 import type { PlayerState, PlayerStore } from '../../src/state/player/contract';
 import { clusterOf } from '../play/cluster';

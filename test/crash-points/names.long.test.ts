@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { actorOf, worldAt } from '../../src/engine/kernel/run';
 import { toArray } from '../../src/engine/kernel/vector';
-import { finish } from '../../src/engine/runs/work';
 import { listPoints, loadCrashTable } from '../../src/engine/runs/crash-points/list';
 import { outcomeOf } from '../../src/engine/runs/crash-points/outcome';
 import { strike } from '../../src/engine/runs/crash-points/strike';
+import { finish } from '../../src/engine/runs/work';
 import { startOf } from '../../src/state/player/acts/play-point';
 import { seedsOf } from '../share';
 import { idleCluster, kinds, summaryOf } from './clusters';

@@ -16,8 +16,8 @@ import { liveCluster } from '../../src/state/player/live/live-fixture';
 import { keepAlive } from '../../src/state/player/playback/keep-alive';
 import { stillClock } from '../../src/state/player/player-fixture';
 import { sourceOf } from '../../src/state/player/source-fixture';
+import { narrationOf } from '../../src/state/player/story/narration-of';
 import { pendingPoint, playedPoint } from '../../src/state/player/story/played-point';
-import { quickRun } from '../../src/state/player/story/played-run';
 import { expectEveryFormat } from '../by-hand/whiteboard';
 import { clusterOf, effectOf } from '../play/cluster';
 import { crashSheetOf, idleCluster } from './clusters';
@@ -180,7 +180,8 @@ describe('a crash point', () => {
     get().toEnd();
     const { step } = last(currentTrace(get()).interventions);
     expect(
-      quickRun(get())
+      narrationOf(get())
+        .quick()
         .keys.flatMap((key) => (key.step >= step ? key.claim.kind : []))
         .join(),
     ).toContain(kind);

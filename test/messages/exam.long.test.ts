@@ -4,8 +4,8 @@ import { toArray } from '../../src/engine/kernel/vector';
 import { toggleBlank } from '../../src/engine/messages/figure/picture';
 import { pictureFile } from '../../src/engine/messages/figure/picture-file';
 import { tableLines } from '../../src/engine/messages/figure/table';
-import { finish } from '../../src/engine/runs/work';
 import { currentTrace } from '../../src/engine/runs/selectors';
+import { finish } from '../../src/engine/runs/work';
 import { makeDiagram } from '../../src/features/share/ui/export/make-diagram';
 import { clusterOf } from '../play/cluster';
 

@@ -7,7 +7,7 @@ import { voteIn } from '../../src/engine/story/changed-votes';
 import { instantAt, secondAt } from '../../src/engine/story/reading';
 import { causeText } from '../../src/protocols/shared/test/causes';
 import { checkPlay } from '../../src/protocols/zookeeper/test/check-play';
-import { quickRun } from '../../src/state/player/story/played-run';
+import { narrationOf } from '../../src/state/player/story/narration-of';
 import { shownCause } from '../../src/state/player/story/shown-cause';
 import { openVote } from '../../src/ui/caption/open-vote';
 import { shownTally } from '../../src/ui/stage/places-of';
@@ -37,19 +37,23 @@ it.each([
   [7, 'Three servers join S4, and synchronize with it.', 'Three more follow S4. Larger ids do not matter now.'],
 ])('of %i servers, those that rejoin together share their sentences', (servers, ...texts) => {
   const { state, from } = timedPress(`servers: ${servers}`, ['write', 'split', 'restore'], 1);
-  const said = quickRun(state).keys.flatMap(({ at, claim }) => (at > from ? createTranslator('en')(claim.says) : []));
+  const said = narrationOf(state)
+    .quick()
+    .keys.flatMap(({ at, claim }) => (at > from ? createTranslator('en')(claim.says) : []));
   expect(said).toEqual(texts);
 });
 
 it.each(seeds)('after a kill, only the winner gets a headline that compares votes (seed %i)', (seed) => {
   const { state, from } = timedPress('servers: 5', ['write', 'kill'], seed);
-  const compared = quickRun(state).keys.filter(({ at, claim }) => at > from && claim.kind === 'best');
+  const compared = narrationOf(state)
+    .quick()
+    .keys.filter(({ at, claim }) => at > from && claim.kind === 'best');
   expect(compared.map(({ claim }) => claim.actor)).toEqual([4]);
 });
 
 it.each(seeds)('each card shows its own vote first, and no two change together (seed %i)', (seed) => {
   const press = timedPress('servers: 5', ['write', 'kill'], seed);
-  for (const { id, spans } of quickRun(press.state).telling.lanes.slice(0, 4)) {
+  for (const { id, spans } of narrationOf(press.state).quick().telling.lanes.slice(0, 4)) {
     const first = toArray(spans).find(({ at, place }) => at > press.from && voteIn(place) !== null);
     const next = toArray(spans).find(({ at, place }) => at > first.at && voteIn(place) !== `S${id}`);
     expect(voteIn(first.place)).toBe(`S${id}`);
@@ -64,7 +68,7 @@ describe('during the vote after a kill', () => {
     const { getState: get } = clusterOf('servers: 5; seed: 1');
     get().command('crash leader');
     get().pause();
-    const { changes, reading } = quickRun(get());
+    const { changes, reading } = narrationOf(get()).quick();
     return { get, reading, changes: changes.filter(({ to }) => to > get().playhead) };
   }
   const placesOf = (state) =>

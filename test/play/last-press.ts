@@ -1,8 +1,8 @@
 import { createTranslator } from '../../src/engine/i18n/translator';
-import { restingScene } from '../../src/engine/story/key-scenes';
+import { restingScene } from '../../src/engine/narration/key-scenes';
 import { secondAt } from '../../src/engine/story/reading';
 import { type ButtonId, pressButton } from '../../src/state/player/acts/buttons';
-import { quickRun } from '../../src/state/player/story/played-run';
+import { narrationOf } from '../../src/state/player/story/narration-of';
 import { clusterOf } from './cluster';
 
 const [english, chinese] = [createTranslator('en'), createTranslator('zh-CN')];
@@ -17,7 +17,7 @@ export function afterLastPress(setup: string, buttons: string) {
     from = getState().playhead;
     getState().toEnd();
   }
-  const { keys, reading } = quickRun(getState());
+  const { keys, reading } = narrationOf(getState()).quick();
   const claims = keys.filter(({ at }) => at >= from).map(({ claim }) => claim);
   return {
     said: claims.map(({ says, because }) => english(says) + (because ? ` ${english(because)}` : '')),

@@ -1,14 +1,14 @@
 import { createTranslator } from '../../src/engine/i18n/translator';
 import { at, toArray } from '../../src/engine/kernel/vector';
+import { secondsToRead } from '../../src/engine/narration/reading-time';
 import { currentTrace } from '../../src/engine/runs/selectors';
 import { secondAt } from '../../src/engine/story/reading';
 import type { PlayerState } from '../../src/state/player/contract';
-import { quickRun } from '../../src/state/player/story/played-run';
-import { secondsToRead } from '../../src/state/player/story/told-run';
+import { narrationOf } from '../../src/state/player/story/narration-of';
 
 /** The sentences that go before there was time to read them, and the acts of the user that playing leaves out. */
 export function hastySentences(state: PlayerState): readonly string[] {
-  const { keys, reading } = quickRun(state);
+  const { keys, reading } = narrationOf(state).quick();
   const t = createTranslator(state.language);
   const brief = keys
     .slice(0, -1)
@@ -27,7 +27,7 @@ export interface FlightTime {
 
 /** For how many seconds each message with news flies, unless something has held it up beyond the longest latency. */
 export function flightTimes(state: PlayerState): readonly FlightTime[] {
-  const { telling, reading, changes } = quickRun(state);
+  const { telling, reading, changes } = narrationOf(state).quick();
   const [, longest] = currentTrace(state).setup.timing.latency;
   return toArray(telling.flights)
     .filter(({ tokens, sentAt, at }) => tokens.length > 0 && at - sentAt <= longest)

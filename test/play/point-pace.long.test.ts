@@ -11,7 +11,8 @@ import { savedRunOf } from '../../src/engine/sharing/save-run';
 import { tell } from '../../src/engine/story/telling';
 import { mainButton, suggestion } from '../../src/state/page/suggestion';
 import { pressButton } from '../../src/state/player/acts/buttons';
-import { headlineScene, playedRun, quickRun } from '../../src/state/player/story/played-run';
+import { narrationOf } from '../../src/state/player/story/narration-of';
+import { headlineScene, playedRun } from '../../src/state/player/story/played-run';
 import { currentScene, toldRun } from '../../src/state/player/story/told-run';
 import { idleCluster, kinds } from '../crash-points/clusters';
 import { hastySentences } from './pace';
@@ -37,7 +38,7 @@ it('names the chosen value, which need not be that of the dead proposer', async 
   player.getState().toEnd();
   pressButton(player.getState(), 'kill');
   player.getState().toEnd();
-  expect(textsOf(quickRun(player.getState()).keys)).toEqual(
+  expect(textsOf(narrationOf(player.getState()).quick().keys)).toEqual(
     expect.arrayContaining([expect.stringContaining('wanted y'), 'P1 loses power just after x is chosen.']),
   );
 });
@@ -112,7 +113,11 @@ describe('after "only the leader has it"', () => {
     expect(mainButton(state)).toBe('restore');
     pressButton(state, 'restore');
     player.getState().toEnd();
-    const told = textsOf(quickRun(player.getState()).keys.filter(({ step }) => step > state.step));
+    const told = textsOf(
+      narrationOf(player.getState())
+        .quick()
+        .keys.filter(({ step }) => step > state.step),
+    );
     expect(told).toContainEqual(expect.stringMatching(`^${name} (now )?drops`));
   });
 

@@ -9,7 +9,7 @@ import type { PlayerState, PlayerStore } from '../../src/state/player/contract';
 import type { Clock } from '../../src/state/player/playback/playback';
 import { stillClock } from '../../src/state/player/player-fixture';
 import { atViewPosition } from '../../src/state/player/position';
-import { quickRun } from '../../src/state/player/story/played-run';
+import { narrationOf } from '../../src/state/player/story/narration-of';
 import { toldRun } from '../../src/state/player/story/told-run';
 import { clusterOf } from './cluster';
 
@@ -55,7 +55,11 @@ export async function afterRandomPresses(
 /** The run and its story as End would show them. The playhead does not move. */
 export function playOf(state: PlayerState): Play<ProtocolTypes> {
   const shown = { ...atViewPosition(state), partlyTold: null };
-  return { trace: currentTrace(shown), scenes: toArray(toldRun(shown).telling.scenes), keys: quickRun(shown).keys };
+  return {
+    trace: currentTrace(shown),
+    scenes: toArray(toldRun(shown).telling.scenes),
+    keys: narrationOf(shown).quick().keys,
+  };
 }
 
 export function seededCluster(setup: string, seed: number, clock?: Clock): PlayerStore {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { restingScene } from '../../src/engine/story/key-scenes';
+import { restingScene } from '../../src/engine/narration/key-scenes';
 import { sentencesText } from '../../src/engine/trace-formats/report/summary';
 import { writeRun } from '../../src/engine/trace-formats/write-run';
 import { annotated } from '../../src/protocols/shared/test/annotated';

@@ -1,11 +1,11 @@
 import { entries } from '../../src/cli/entries';
 import { instant } from '../../src/engine/kernel/ids';
+import type { KeyScene } from '../../src/engine/narration/key-scenes';
 import type { NetworkChange } from '../../src/engine/runs/network';
 import type { ScenarioSource } from '../../src/engine/runs/registry';
 import { clusterOf, resizedCluster } from '../../src/engine/runs/resized-cluster';
 import { currentTrace } from '../../src/engine/runs/selectors';
 import { endOf } from '../../src/engine/runs/timeline';
-import type { KeyScene } from '../../src/engine/story/key-scenes';
 import { lengthOf, secondAt } from '../../src/engine/story/reading';
 import { pressButton } from '../../src/state/player/acts/buttons';
 import type { PlayerState, PlayerStore } from '../../src/state/player/contract';
@@ -13,7 +13,7 @@ import { createPlayer } from '../../src/state/player/create-player';
 import { keepAlive } from '../../src/state/player/playback/keep-alive';
 import { stillClock } from '../../src/state/player/player-fixture';
 import { startOfStory } from '../../src/state/player/story/beginning';
-import { quickRun } from '../../src/state/player/story/played-run';
+import { narrationOf } from '../../src/state/player/story/narration-of';
 
 export interface TimedStory {
   /** On the player's clock, at the quick pace. */
@@ -47,6 +47,6 @@ export function killStory({ getState }: PlayerStore, delay: number): TimedStory 
 }
 
 function storyFrom(state: PlayerState, from: number): TimedStory {
-  const { keys, reading } = quickRun(state);
+  const { keys, reading } = narrationOf(state).quick();
   return { seconds: lengthOf(reading) - secondAt(reading, from), keys: keys.filter(({ at }) => at >= from) };
 }

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
+import type { KeyScene } from '../../src/engine/narration/key-scenes';
 import { listPoints, loadCrashTable } from '../../src/engine/runs/crash-points/list';
 import { worldAtPlayhead } from '../../src/engine/runs/selectors';
-import type { KeyScene } from '../../src/engine/story/key-scenes';
 import { lengthOf, secondAt } from '../../src/engine/story/reading';
 import type { Player, PlayerStore } from '../../src/state/player/contract';
-import { quickRun } from '../../src/state/player/story/played-run';
+import { narrationOf } from '../../src/state/player/story/narration-of';
 
 export interface TimedPoint {
   readonly id: string;
@@ -20,7 +20,7 @@ export async function timedPoint({ getState }: PlayerStore, id: string): Promise
   assert(await getState().playPoint(id), `the request gets to ${id}`);
   const from = getState().playhead;
   getState().toEnd();
-  const { keys, reading } = quickRun(getState());
+  const { keys, reading } = narrationOf(getState()).quick();
   const seconds = lengthOf(reading) - secondAt(reading, from);
   return { id, state: getState(), keys: keys.filter(({ at }) => at >= from), seconds };
 }

@@ -2,7 +2,7 @@ import { instant } from '../../src/engine/kernel/ids';
 import { secondAt } from '../../src/engine/story/reading';
 import { type ButtonId, pressButton } from '../../src/state/player/acts/buttons';
 import type { Player, PlayerStore } from '../../src/state/player/contract';
-import { quickRun } from '../../src/state/player/story/played-run';
+import { narrationOf } from '../../src/state/player/story/narration-of';
 import { clusterOf } from './cluster';
 import { randomNumbers } from './random-presses';
 
@@ -33,7 +33,7 @@ export function timedPress(setup: string, presses: readonly Press[], seed: numbe
     from = getState().playhead;
     getState().toEnd();
   }
-  const { keys, reading } = quickRun(getState());
+  const { keys, reading } = narrationOf(getState()).quick();
   const secondsTo = (when: number): number => secondAt(reading, when) - secondAt(reading, from);
   const secondsToLast = (kind: string): number => {
     const told = keys.findLast(({ at, claim }) => at > from && claim.kind === kind);
@@ -49,7 +49,9 @@ function wait({ getState }: PlayerStore, microseconds: number, steps: number): v
 
 /** Of ZooKeeper's election after a kill: the share from the first vote to the winner, and the seconds between the closest changes. */
 export function voteTimes({ state, from, secondsTo, secondsToLast }: TimedPress): { share: number; closest: number } {
-  const changed = quickRun(state).changes.flatMap(({ to }) => (to > from ? secondsTo(to) : []));
+  const changed = narrationOf(state)
+    .quick()
+    .changes.flatMap(({ to }) => (to > from ? secondsTo(to) : []));
   return {
     share: (secondsToLast('elected') - secondsToLast('noticed')) / secondsToLast('serves'),
     closest: Math.min(...changed.slice(1).map((second, i) => second - changed[i])),

@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { createTranslator } from '../../src/engine/i18n/translator';
 import { toArray } from '../../src/engine/kernel/vector';
+import { type KeyScene, keyScenes, keySentencesOf } from '../../src/engine/narration/key-scenes';
 import { currentTrace } from '../../src/engine/runs/selectors';
-import { type KeyScene, keyScenes, keySentencesOf } from '../../src/engine/story/key-scenes';
 import type { Flight, Scene } from '../../src/engine/story/telling';
 import type { PlayerStore } from '../../src/state/player/contract';
 import { toldRun } from '../../src/state/player/story/told-run';

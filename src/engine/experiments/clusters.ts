@@ -1,6 +1,6 @@
-import { type Work } from '../runs/work';
 import type { ProtocolEntry } from '../contract/entry';
 import { assert } from '../kernel/assert';
+import type { Work } from '../runs/work';
 import type { Fields } from './chart-spec';
 import { commonTiming } from './experiment';
 import { type Recording, runSettled, startRecording, withLines } from './recording';

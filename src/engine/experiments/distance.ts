@@ -1,6 +1,6 @@
-import { type Work } from '../runs/work';
 import type { ProtocolEntry } from '../contract/entry';
 import { last } from '../kernel/vector';
+import type { Work } from '../runs/work';
 import { variantIn } from './chart-spec';
 import { type ComparedCluster, commitCluster, idleCluster, raftCluster, zookeeperCluster } from './clusters';
 import { type Experiment, say, type Trial } from './experiment';

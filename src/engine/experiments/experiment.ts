@@ -1,7 +1,7 @@
-import { type Work } from '../runs/work';
 import type { ProtocolEntry } from '../contract/entry';
 import type { Facts } from '../kernel/protocol';
 import type { Sentence } from '../kernel/sentence';
+import type { Work } from '../runs/work';
 import type { ChartData } from './chart-data';
 import type { ChartSpec, Checked } from './chart-spec';
 import type { Recording } from './recording';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { raftEntry } from '../../protocols/raft/entries';
 import { last, toArray } from '../kernel/vector';
-import { finish } from '../messages/finish';
+import { finish } from '../runs/work';
 import { raftTimeouts } from './raft-timeouts';
 
 const row = raftTimeouts.rows({ added: [] }, [raftEntry]).value.find(({ id }) => id === '12-24');

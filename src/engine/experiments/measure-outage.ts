@@ -1,6 +1,6 @@
-import { type Work } from '../runs/work';
 import type { Instant } from '../kernel/ids';
 import { emptyVector, last, push } from '../kernel/vector';
+import type { Work } from '../runs/work';
 import { outageOf, shortestService } from '../story/outage';
 import type { Trial } from './experiment';
 import { lastAct, type Recording, runUntil, withLines } from './recording';

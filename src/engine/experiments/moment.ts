@@ -1,6 +1,6 @@
-import { type Work } from '../runs/work';
 import type { ProtocolEntry } from '../contract/entry';
 import { last } from '../kernel/vector';
+import type { Work } from '../runs/work';
 import { receiptOf } from '../story/receipts';
 import type { Lane } from './chart-data';
 import { variantIn, variantsOf } from './chart-spec';

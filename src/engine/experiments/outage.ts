@@ -1,8 +1,8 @@
-import { type Work } from '../runs/work';
 import type { ProtocolEntry } from '../contract/entry';
 import { diceOf } from '../kernel/dice';
 import type { Sentence } from '../kernel/sentence';
 import { networkOf } from '../runs/network';
+import type { Work } from '../runs/work';
 import type { Lane } from './chart-data';
 import { type ChartSpec, type Checked, type Fields, refusal, variantIn } from './chart-spec';
 import { commonTiming, type Drawing, type Experiment, type Row, say, type Trial } from './experiment';

@@ -1,8 +1,8 @@
-import { type Work } from '../runs/work';
 import type { ProtocolEntry } from '../contract/entry';
 import { assert } from '../kernel/assert';
 import { diceOf } from '../kernel/dice';
 import { slice } from '../kernel/vector';
+import type { Work } from '../runs/work';
 import { writeDuration } from '../scenario/quantities';
 import { type Checked, refusal } from './chart-spec';
 import { type Experiment, type Row, say, type Trial } from './experiment';

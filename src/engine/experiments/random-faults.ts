@@ -1,9 +1,9 @@
-import { type Work } from '../runs/work';
 import type { ProtocolEntry } from '../contract/entry';
 import type { Receipt } from '../contract/receipt';
 import { type Dice, diceOf } from '../kernel/dice';
 import { last, slice } from '../kernel/vector';
 import { isRunning, nameIn } from '../kernel/world';
+import type { Work } from '../runs/work';
 import { receiptOf } from '../story/receipts';
 import type { Lane } from './chart-data';
 import { type Fields, variantIn } from './chart-spec';

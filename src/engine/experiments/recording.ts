@@ -1,5 +1,3 @@
-import { runToRest } from '../runs/run-to-rest';
-import { type Work } from '../runs/work';
 import type { ProtocolEntry } from '../contract/entry';
 import { assert } from '../kernel/assert';
 import { type Instant, instant } from '../kernel/ids';
@@ -8,6 +6,8 @@ import { begin, extend } from '../kernel/run';
 import type { AnyTrace } from '../runs/any-trace';
 import { runLine } from '../runs/command-line';
 import { asRead } from '../runs/front-matter-text';
+import { runToRest } from '../runs/run-to-rest';
+import type { Work } from '../runs/work';
 import { writeDuration } from '../scenario/quantities';
 import { readParts } from '../scenario/script';
 import type { Fields } from './chart-spec';

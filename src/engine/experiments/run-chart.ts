@@ -1,8 +1,8 @@
-import { type Work } from '../runs/work';
 import type { ProtocolEntry } from '../contract/entry';
 import { assert } from '../kernel/assert';
 import { currentRevision } from '../kernel/revision';
 import { asRead, frontMatterText } from '../runs/front-matter-text';
+import type { Work } from '../runs/work';
 import type { Parts } from '../scenario/parts';
 import type { ChartData, ChartDot } from './chart-data';
 import { type ChartSpec, type Checked, chartLimits, type ExperimentId, refusal, variantIn } from './chart-spec';

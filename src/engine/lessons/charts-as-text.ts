@@ -1,9 +1,9 @@
-import { type Work } from '../runs/work';
 import type { ProtocolEntry } from '../contract/entry';
 import type { ChartData } from '../experiments/chart-data';
 import { chartOf, type Measurements, planChart, runChart } from '../experiments/run-chart';
 import type { Translate } from '../i18n/translator';
 import { assert } from '../kernel/assert';
+import type { Work } from '../runs/work';
 import type { Block, Phrase } from './lesson';
 import type { PerformedLesson, PerformedStop } from './perform-lesson';
 import { mapLanguages } from './stop-text';

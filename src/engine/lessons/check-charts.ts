@@ -1,7 +1,7 @@
-import { type Work } from '../runs/work';
 import type { ProtocolEntry } from '../contract/entry';
 import type { ChartSpec } from '../experiments/chart-spec';
 import { experiments, planChart } from '../experiments/run-chart';
+import type { Work } from '../runs/work';
 import type { Diagnostic } from '../scenario/problem';
 import type { Lesson, Stop } from './lesson';
 

@@ -1,5 +1,3 @@
-import { finish } from './work';
-import { newClusterRules, runToRest } from './run-to-rest';
 import type { ProtocolEntry } from '../contract/entry';
 import { assert } from '../kernel/assert';
 import { begin } from '../kernel/run';
@@ -7,6 +5,8 @@ import { execute } from '../scenario/execute';
 import { readParts } from '../scenario/script';
 import type { AnyTrace } from './any-trace';
 import type { ScenarioSource } from './registry';
+import { newClusterRules, runToRest } from './run-to-rest';
+import { finish } from './work';
 
 /**
  * Cuts a scenario of acts and `run settled` before the first command that is refused, or keeps failing before it comes to

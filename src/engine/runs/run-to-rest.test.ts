@@ -30,7 +30,6 @@ describe('a run is over', () => {
     expect(stopped(slowRaft, '', liveRules).reason).toBe('failedRounds');
     expect(stopped(slowRaft, '', newClusterRules).reason).toBe('failedRounds');
     expect(stopped(slowRaft, '', scenarioRules)).toMatchObject({ reason: 'tooManySteps', added: 1590 });
-    expect(stopped(slowRaft, '', crashPointRules)).toMatchObject({ reason: 'tooManySteps', added: 1590 });
   });
 
   it('if no event is due in time', () => {
@@ -39,13 +38,13 @@ describe('a run is over', () => {
   });
 
   it('if the protocol knows that its retries cannot succeed', () => {
-    const lonely = 'run settled; crash leader; run settled; crash leader; run 2s; crash all; start S1';
-    const [live, whole] = [liveRules, scenarioRules].map((rules) => stopped(raft, lonely, rules));
-    expect([live.reason, live.added < whole.added]).toEqual(['retriesInVain', true]);
+    const lonely = 'run settled; crash S1; crash S2; run 2s; isolate S3';
+    for (const rules of [liveRules, crashPointRules])
+      expect(stopped(raft, lonely, rules)).toMatchObject({ reason: 'retriesInVain', added: 8 });
   });
 
   it('only after a timer that the user has moved', () => {
-    const fired = stopped(raft, 'run settled; timer S1 electionTimeout 10ms', scenarioRules);
+    const fired = stopped(raft, 'run settled; timer S2 electionTimeout in 10ms', scenarioRules);
     expect([fired.reason, fired.added > 0]).toEqual(['atRest', true]);
   });
 });

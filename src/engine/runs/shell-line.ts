@@ -1,5 +1,3 @@
-import { finish } from './work';
-import { runToRest } from './run-to-rest';
 import type { ProtocolEntry } from '../contract/entry';
 import type { Printed, Shell, Shown, Typed } from '../contract/shell';
 import { instant, type ProcessId } from '../kernel/ids';
@@ -13,6 +11,8 @@ import { readCommand } from '../scenario/script';
 import { asTyped } from '../scenario/tokens';
 import type { AnyTrace } from './any-trace';
 import { isMistaken } from './command-line';
+import { runToRest } from './run-to-rest';
+import { finish } from './work';
 
 /** A console at the end of a run. */
 export interface Seat {

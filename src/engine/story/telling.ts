@@ -44,7 +44,21 @@ export interface Scene {
   readonly step: StepIndex;
   readonly at: Instant;
   readonly claim: Claim;
+  /** The last pass that has changed its words. `narrate` lists them all. */
+  readonly writtenBy: NarrationPass;
 }
+/** Each is the name of a function. `speak` changes no words: those are the protocol's own. */
+export type NarrationPass =
+  | 'speak'
+  | 'choiceClaim'
+  | 'withTimeoutCause'
+  | 'tellWaiting'
+  | 'withNotes'
+  | 'keyScenes'
+  | 'tabOpening'
+  | 'withInvitation'
+  | 'pointStory'
+  | 'lastClaim';
 export interface Lane {
   readonly id: ProcessId;
   readonly spans: Vector<Span>;
@@ -232,15 +246,7 @@ function cutsAt<P extends ProtocolTypes>(cuts: Vector<Cut>, { now, processes, li
 function addMoment<P extends ProtocolTypes>(draft: Draft<P>, past: Past<P>, story: Story<P>, before?: World<P>): void {
   const { world } = past.head;
   const { telling } = draft;
-  const step = (past.steps.length - 1) as StepIndex;
-  const speech = speak(draft.speech, story.claims(past), step);
-  const own = speech.said?.tone === 'broken' ? speech.said : (choiceClaim(past, story) ?? speech.said);
-  const rounds = { timeout: latestTimeout(past, story, before), fold: draft.fold };
-  const { claim, fold } = withTimeoutCause(own === draft.speech.said ? null : own, rounds, past, story);
-  draft.fold = fold;
-  if (claim !== null)
-    telling.scenes = push(withoutRepeated(telling.scenes, claim, world.now), { step, at: world.now, claim });
-  draft.speech = speech;
+  addScene(draft, past, story, before);
   const places = world.processes.map((process) => story.place(process, world));
   telling.lanes = lanesAt(telling.lanes, world.now, places, draft.places);
   draft.places = places;
@@ -252,6 +258,20 @@ function addMoment<P extends ProtocolTypes>(draft: Draft<P>, past: Past<P>, stor
   draft.tallies = story.tallies(world).map(countedIn).join();
 }
 
+function addScene<P extends ProtocolTypes>(draft: Draft<P>, past: Past<P>, story: Story<P>, before?: World<P>): void {
+  const { telling, speech: earlier } = draft;
+  const [step, at] = [(past.steps.length - 1) as StepIndex, past.head.world.now];
+  draft.speech = speak(earlier, story.claims(past), step);
+  const { said } = draft.speech;
+  const own = said?.tone === 'broken' ? said : (choiceClaim(past, story) ?? said);
+  const rounds = { timeout: latestTimeout(past, story, before), fold: draft.fold };
+  const { claim, fold } = withTimeoutCause(own === earlier.said ? null : own, rounds, past, story);
+  draft.fold = fold;
+  if (claim === null) return;
+  const writtenBy = claim === said ? 'speak' : claim === own ? 'choiceClaim' : 'withTimeoutCause';
+  telling.scenes = push(withoutRepeated(telling.scenes, claim, at), { step, at, claim, writtenBy });
+}
+
 function addWaiting<P extends ProtocolTypes>(draft: Draft<P>, past: Past<P>, story: Story<P>): void {
   const { telling, world } = draft;
   const step = (past.steps.length - 1) as StepIndex;
@@ -259,7 +279,12 @@ function addWaiting<P extends ProtocolTypes>(draft: Draft<P>, past: Past<P>, sto
   const told = waiting && headline ? tellWaiting(waiting, headline, step) : 'none';
   draft.wait = typeof told === 'string' ? told : 'told';
   if (typeof told !== 'string')
-    telling.scenes = push(scenesBefore(telling.scenes, step), { step, at: world.now, claim: told });
+    telling.scenes = push(scenesBefore(telling.scenes, step), {
+      step,
+      at: world.now,
+      claim: told,
+      writtenBy: 'tellWaiting',
+    });
 }
 
 const scenesBefore = (scenes: Telling['scenes'], first: StepIndex): Telling['scenes'] =>

@@ -3,8 +3,8 @@ import type { ProtocolEntry } from '../contract/entry';
 import type { Translate } from '../i18n/translator';
 import type { ProtocolTypes } from '../kernel/protocol';
 import type { LaneChoice } from '../messages/choose-lanes';
+import type { SaidNote } from '../narration/notes';
 import type { AnyTrace } from '../runs/any-trace';
-import type { SaidNote } from '../story/notes';
 import type { StepRange } from './step-range';
 
 export const reportParts = ['summary', 'diagram', 'steps'] as const;

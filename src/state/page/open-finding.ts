@@ -5,12 +5,12 @@ import { dangerText, ruleOffText, rulesTitle } from '../../engine/findings/words
 import type { Translate } from '../../engine/i18n/translator';
 import { type Instant, instant, stepIndex } from '../../engine/kernel/ids';
 import { toArray } from '../../engine/kernel/vector';
+import { lastBootOf } from '../../engine/narration/opening-scene';
 import type { ScenarioSource } from '../../engine/runs/registry';
 import { currentTrace } from '../../engine/runs/selectors';
 import { instantOf } from '../../engine/runs/timeline';
 import type { Moment } from '../../engine/runs/two-runs';
 import type { PlayerState, PlayerStore } from '../player/contract';
-import { lastBootOf } from '../player/story/beginning';
 import { toldRun } from '../player/story/told-run';
 import { stopsOf } from './compare/aligned-stops';
 import { isAsScripted } from './compare/lock-step';
@@ -50,7 +50,8 @@ export function openFinding(page: PageStore, opening: Opening, workshop: Worksho
     const state = first.getState();
     const origin = { ...opening.origin, scenario: state.scenario, route: where.route };
     const second = beside && runOfScenario(beside, workshop, state);
-    if (second?.ok) return { pair: pairAt(instant(lastBootOf(state)), page, second.run, workshop), origin };
+    if (second?.ok)
+      return { pair: pairAt(instant(lastBootOf(currentTrace(state))), page, second.run, workshop), origin };
     const pair = alike ? withAlike(page, alike, workshop) : isBeside ? withRule(page, found, workshop, t) : null;
     return { pair, origin: { ...origin, sequels: runsFor(sequels, workshop, state) } };
   });
@@ -125,5 +126,5 @@ function startBefore({ crux, run, past }: FoundRun, state: PlayerState): Instant
     ({ step }) => step < Math.min(point?.step ?? 0, crux?.step ?? run.steps),
   );
   const first = before.length > longBeginning && !past?.length ? before.at(-leadIn) : undefined;
-  return instant(Math.max(lastBootOf(state), first?.at ?? 0));
+  return instant(Math.max(lastBootOf(currentTrace(state)), first?.at ?? 0));
 }

@@ -5,6 +5,7 @@ import type { Act } from '../../engine/kernel/act';
 import type { Instant, ProcessId, StepIndex } from '../../engine/kernel/ids';
 import type { ProtocolTypes } from '../../engine/kernel/protocol';
 import type { Sentence } from '../../engine/kernel/sentence';
+import type { NarratedPoint } from '../../engine/narration/narration';
 import type { AnyTrace } from '../../engine/runs/any-trace';
 import type { CrashStart } from '../../engine/runs/crash-points/start';
 import type { Strike } from '../../engine/runs/crash-points/strike';
@@ -113,15 +114,9 @@ export interface ReachedPoint {
   readonly struck: Strike;
 }
 
-export interface PlayedPoint extends Strike {
-  readonly start: CrashStart;
-  /** The last step of its story, and the fate of the request there. */
-  readonly endsAt: StepIndex;
+export interface PlayedPoint extends NarratedPoint {
+  /** The fate of the request at the end of its story. */
   readonly fate: Fate | null;
-  /** The user has chosen it under When. Otherwise Kill has played it. */
-  readonly isChosen: boolean;
-  /** When it started, the user had not watched a point of this protocol. */
-  readonly isFirst: boolean;
   /** The stage has shown its outcome. */
   readonly isWatched: boolean;
 }

@@ -1,6 +1,6 @@
 import { type JSX, useEffect, useState } from 'react';
+import { readingSeconds } from '../../engine/narration/reading-time';
 import type { PlayerState } from '../../state/player/contract';
-import { readingSeconds } from '../../state/player/story/told-run';
 import { usePlayer } from '../../state/player/use-player';
 import { LiveText } from '../controls/live-text';
 

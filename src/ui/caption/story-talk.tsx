@@ -82,6 +82,8 @@ function SceneTalk({
         className={`story-talk${asked === null && headline.claim.tone === 'broken' ? ' is-broken' : ''}`}
         data-brief={(kind === 'phone' && handheld === null && boxes.quorum.height === 0) || undefined}
         data-undo={hasUndo || undefined}
+        data-written-by={headline.writtenBy}
+        data-text-id={headline.claim.says.id}
       >
         {asked === null ? told : <Answer asked={asked}>{told}</Answer>}
       </div>

@@ -5,7 +5,7 @@ import { withoutValues } from '../../engine/i18n/translator';
 import { useWords } from '../../engine/i18n/use-words';
 import type { Sentence } from '../../engine/kernel/sentence';
 import { toArray } from '../../engine/kernel/vector';
-import { isNote } from '../../engine/story/notes';
+import { isNote } from '../../engine/narration/notes';
 import type { Scene } from '../../engine/story/telling';
 import { usePlayer } from '../../state/player/use-player';
 import { useReason } from '../actions/by-hand/use-reason';

@@ -1,7 +1,7 @@
-import { type Work } from '../../engine/runs/work';
 import type { ProtocolEntry } from '../../engine/contract/entry';
 import { type ChartSpec, type Checked, printSpec } from '../../engine/experiments/chart-spec';
 import { type Measurements, type Plan, planChart } from '../../engine/experiments/run-chart';
+import type { Work } from '../../engine/runs/work';
 
 /** Runs are deterministic, so they stay valid for the whole visit. The least recently used of these are dropped. */
 const most = { plans: 32, groups: 16, runsInGroup: 20_000 };

@@ -1,10 +1,10 @@
-import { type Work } from '../../engine/runs/work';
 import { useEffect, useMemo, useState } from 'react';
 import type { ProtocolEntry } from '../../engine/contract/entry';
 import type { ChartData } from '../../engine/experiments/chart-data';
 import { type ChartSpec, printSpec } from '../../engine/experiments/chart-spec';
 import { chartOf, type Plan, runChart } from '../../engine/experiments/run-chart';
 import type { Sentence } from '../../engine/kernel/sentence';
+import type { Work } from '../../engine/runs/work';
 import { startInParts } from '../hooks/in-parts';
 import { knownPlan, measurementsFor, planOnce } from './chart-memory';
 

@@ -1,4 +1,4 @@
-import { type Work } from '../work';
+import type { Work } from '../work';
 import { listPoints } from './list';
 import { type CrashStart, type Origin, startAt, startingSteps } from './start';
 import { strike } from './strike';

@@ -1,10 +1,10 @@
-import { crashPointRules, runToRest } from '../run-to-rest';
-import { type Work } from '../work';
 import type { Aftermath, CrashOutcome } from '../../contract/crash-point';
 import { isRunning, nameIn } from '../../kernel/world';
 import { receiptOf } from '../../story/receipts';
 import type { AnyTrace } from '../any-trace';
 import { repairs } from '../repairs';
+import { crashPointRules, runToRest } from '../run-to-rest';
+import type { Work } from '../work';
 import type { CrashStart } from './start';
 import { type Strike, storyAfter } from './strike';
 import { withAct, withRequest } from './with-act';

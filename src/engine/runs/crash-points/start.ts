@@ -1,5 +1,3 @@
-import { crashPointRules, runToRest } from '../run-to-rest';
-import { cached, type Work } from '../work';
 import type { CrashTable } from '../../contract/crash-point';
 import type { ProtocolEntry } from '../../contract/entry';
 import { isByHand } from '../../kernel/by-hand';
@@ -7,6 +5,8 @@ import { type StepIndex, stepIndex } from '../../kernel/ids';
 import { rewind } from '../../kernel/run';
 import { at, toArray } from '../../kernel/vector';
 import type { AnyTrace } from '../any-trace';
+import { crashPointRules, runToRest } from '../run-to-rest';
+import { cached, type Work } from '../work';
 import { withAct } from './with-act';
 
 /** A step of the user's run. */

@@ -1,5 +1,3 @@
-import { crashPointRules, runToRest, stepOrStop } from '../run-to-rest';
-import { cached, type Work } from '../work';
 import { type CrashPoint, holdBack, type Progress } from '../../contract/crash-point';
 import type { ProtocolEntry } from '../../contract/entry';
 import type { Act } from '../../kernel/act';
@@ -9,7 +7,9 @@ import type { ProtocolTypes } from '../../kernel/protocol';
 import { toArray } from '../../kernel/vector';
 import { isRunning, processOf } from '../../kernel/world';
 import type { AnyTrace, AnyWorld } from '../any-trace';
+import { crashPointRules, runToRest, stepOrStop } from '../run-to-rest';
 import { endOf, lastStep } from '../timeline';
+import { cached, type Work } from '../work';
 import type { CrashStart } from './start';
 import { withAct, withRequest } from './with-act';
 

@@ -1,8 +1,8 @@
 import { frameInterval, rewind } from '../../kernel/run';
+import { type SaidNote, withNotes } from '../../narration/notes';
+import { withoutHandling } from '../../narration/without-handling';
 import { chaptersOf } from '../../story/chapters';
-import { type SaidNote, withNotes } from '../../story/notes';
 import { tell } from '../../story/telling';
-import { withoutHandling } from '../../story/without-handling';
 import { type ChapterRange, chapterRanges } from '../chapter-ranges';
 import type { StepRange } from '../step-range';
 import type { ReportedRun } from './reported-run';

@@ -1,10 +1,10 @@
 import { rewind } from '../../kernel/run';
 import { toArray } from '../../kernel/vector';
 import { exchangeInParts } from '../../messages/exchange-in-parts';
+import { withNotes } from '../../narration/notes';
 import { exactLines } from '../../runs/exact-lines';
 import { madeRunOf } from '../../runs/made-run';
 import { scenarioText } from '../../runs/scenario-text';
-import { withNotes } from '../../story/notes';
 import { type Telling, tellInParts } from '../../story/telling';
 import { clipped, type StepRange, wholeRun } from '../step-range';
 import { reportParts, type WriteOptions } from '../write-options';

@@ -1,7 +1,7 @@
 import type { ProtocolTypes } from '../../kernel/protocol';
 import type { Step } from '../../kernel/trace';
 import { at } from '../../kernel/vector';
-import { withNotes } from '../../story/notes';
+import { withNotes } from '../../narration/notes';
 import { rulesOffText } from '../../story/rules-off';
 import { tellInParts } from '../../story/telling';
 import { clipped, wholeRun } from '../step-range';

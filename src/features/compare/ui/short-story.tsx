@@ -1,7 +1,7 @@
 import type { JSX, ReactNode } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
+import { isNote } from '../../../engine/narration/notes';
 import { currentTrace } from '../../../engine/runs/selectors';
-import { isNote } from '../../../engine/story/notes';
 import { viewFacts } from '../../../engine/story/view-facts';
 import { momentsIn } from '../../../state/page/compare/lock-step';
 import { usePair } from '../../../state/page/use-page';

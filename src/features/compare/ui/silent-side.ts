@@ -1,5 +1,5 @@
 import { alikeId } from '../../../engine/findings/found-id';
-import { isNote } from '../../../engine/story/notes';
+import { isNote } from '../../../engine/narration/notes';
 import { jitter } from '../../../state/page/compare/differences';
 import { alignedStop } from '../../../state/page/compare/lock-step';
 import type { Pair } from '../../../state/page/compare/pair';

@@ -5,10 +5,11 @@ import type { LanguageTag } from '../../../engine/i18n/languages';
 import { useWords } from '../../../engine/i18n/use-words';
 import { oncePer } from '../../../engine/kernel/once-per';
 import { carrying } from '../../../engine/lessons/carrier';
-import { madeRunOf } from '../../../engine/runs/made-run';
+import { narrate } from '../../../engine/narration/narrate';
+import { plainOptions } from '../../../engine/narration/narration';
+import { beforeFirst } from '../../../engine/runs/timeline';
 import { protocolNameIn } from '../../../engine/story/protocol-name';
 import { usePage } from '../../../state/page/use-page';
-import { toldRun } from '../../../state/player/story/told-run';
 import { PrintedBand } from '../../../ui/band/printed-band';
 import { views } from '../../../ui/band/views';
 import { JudgedHistory } from '../../../ui/history/judged-history';
@@ -114,7 +115,7 @@ function Picture({ exercise: { entry, prompts } }: { readonly exercise: Exercise
   const language = usePage((state) => state.language);
   const [{ past }] = prompts;
   const run = useMemo(
-    () => toldRun({ ...madeRunOf(past, entry, ''), language, isWorkbench: false }),
+    () => narrate(past, entry, plainOptions(language, beforeFirst)).everyStep,
     [past, entry, language],
   );
   const history = historyIn(prompts[0]);

@@ -2,7 +2,7 @@ import { createTranslator } from '../../../engine/i18n/translator';
 import { actorOf, arrivalIn, rewind, worldAt } from '../../../engine/kernel/run';
 import { at, last, toArray } from '../../../engine/kernel/vector';
 import { isRunning, nameIn } from '../../../engine/kernel/world';
-import { restingScene } from '../../../engine/story/key-scenes';
+import { restingScene } from '../../../engine/narration/key-scenes';
 import type { PlayChecker } from '../../shared/test/play';
 import { contextOf, isInDoubt, stableOf } from '../model/processes';
 import type { AtomicCommit } from '../model/state';

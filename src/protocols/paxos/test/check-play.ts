@@ -1,6 +1,6 @@
 import type { Claim } from '../../../engine/contract/story';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
-import { restingScene } from '../../../engine/story/key-scenes';
+import { restingScene } from '../../../engine/narration/key-scenes';
 import { type PlayChecker, pastAt, repeatedHeadlines, untoldLosses } from '../../shared/test/play';
 import { story as commitStory } from '../explain/commit/story';
 import { story as fastStory } from '../explain/fast/story';

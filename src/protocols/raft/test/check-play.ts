@@ -3,7 +3,7 @@ import type { Facts } from '../../../engine/kernel/protocol';
 import { worldAt } from '../../../engine/kernel/run';
 import { toArray } from '../../../engine/kernel/vector';
 import { nameIn } from '../../../engine/kernel/world';
-import { restingScene } from '../../../engine/story/key-scenes';
+import { restingScene } from '../../../engine/narration/key-scenes';
 import { type PlayChecker, pastAt, repeatedHeadlines, untoldLosses } from '../../shared/test/play';
 import { lastIndex, termAt } from '../model/log';
 import type { Raft } from '../model/state';

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { createTranslator } from '../../../engine/i18n/translator';
 import { replay } from '../../../engine/kernel/run';
 import { at, last } from '../../../engine/kernel/vector';
+import { secondsToRead } from '../../../engine/narration/reading-time';
 import { currentTrace, worldAtPlayhead } from '../../../engine/runs/selectors';
 import { createPage } from '../../../state/page/create-page';
 import type { Player } from '../../../state/player/contract';
@@ -11,7 +12,7 @@ import { clusterStatus, isIdle } from '../../../state/player/playback/cluster-st
 import { isMoving } from '../../../state/player/playback/is-moving';
 import { atViewPosition } from '../../../state/player/position';
 import { tooBrief, watchHeadlines } from '../../../state/player/story/headlines-fixture';
-import { currentScene, secondsToRead } from '../../../state/player/story/told-run';
+import { currentScene } from '../../../state/player/story/told-run';
 import { entries } from '../entries';
 
 const [raft] = entries;

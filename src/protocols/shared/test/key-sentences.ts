@@ -1,7 +1,7 @@
 import { createTranslator } from '../../../engine/i18n/translator';
 import type { Facts, ProtocolTypes } from '../../../engine/kernel/protocol';
 import type { Trace } from '../../../engine/kernel/trace';
-import type { KeyScene } from '../../../engine/story/key-scenes';
+import type { KeyScene } from '../../../engine/narration/key-scenes';
 import { type Play, pastAt } from './play';
 
 export type KeyTruth<P extends ProtocolTypes> = (past: Trace<P>, values: Facts, key: KeyScene) => boolean;

@@ -3,7 +3,7 @@ import type { ProtocolTypes } from '../../../engine/kernel/protocol';
 import { rewind, worldAt } from '../../../engine/kernel/run';
 import type { Trace } from '../../../engine/kernel/trace';
 import { at, toArray } from '../../../engine/kernel/vector';
-import type { KeyScene } from '../../../engine/story/key-scenes';
+import type { KeyScene } from '../../../engine/narration/key-scenes';
 import type { Scene } from '../../../engine/story/telling';
 
 /** A run that a user has made with the four buttons, up to where its story rests. */

@@ -3,7 +3,7 @@ import { createTranslator } from '../../../engine/i18n/translator';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
 import type { Trace } from '../../../engine/kernel/trace';
 import { toArray } from '../../../engine/kernel/vector';
-import { keyScenes, keySentencesOf } from '../../../engine/story/key-scenes';
+import { keyScenes, keySentencesOf } from '../../../engine/narration/key-scenes';
 import { tell } from '../../../engine/story/telling';
 import type { Play } from './play';
 

@@ -4,7 +4,7 @@ import { playOf } from '../../../../test/play/random-presses';
 import { createTranslator } from '../../../engine/i18n/translator';
 import { secondAt } from '../../../engine/story/reading';
 import { pressButton } from '../../../state/player/acts/buttons';
-import { quickRun } from '../../../state/player/story/played-run';
+import { narrationOf } from '../../../state/player/story/narration-of';
 import { checkPlay } from './check-play';
 
 const english = createTranslator('en');
@@ -19,7 +19,7 @@ function played(setup, buttons, commands = '') {
     getState().toEnd();
   }
   expect(checkPlay(playOf(getState()))).toEqual([]);
-  const { keys, reading } = quickRun(getState());
+  const { keys, reading } = narrationOf(getState()).quick();
   return keys
     .filter(({ at }) => at >= from)
     .map(({ at, claim: { kind, says, because } }) => ({

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { toArray } from '../../../engine/kernel/vector';
+import { keyScenes, keySentencesOf } from '../../../engine/narration/key-scenes';
 import { perform } from '../../../engine/scenario/play';
-import { keyScenes, keySentencesOf } from '../../../engine/story/key-scenes';
 import { tell } from '../../../engine/story/telling';
 import { scriptOf } from '../../shared/test/script';
 import { zookeeperEntry } from '../../zookeeper/entries';

@@ -2,7 +2,7 @@ import type { Claim } from '../../../engine/contract/story';
 import { worldAfter, worldAt } from '../../../engine/kernel/run';
 import { slice, toArray } from '../../../engine/kernel/vector';
 import { isRunning, nameIn, processOf } from '../../../engine/kernel/world';
-import { restingScene } from '../../../engine/story/key-scenes';
+import { restingScene } from '../../../engine/narration/key-scenes';
 import { falseKeySentences, hiddenSurprises } from '../../shared/test/key-sentences';
 import type { Play } from '../../shared/test/play';
 import { logOf } from '../explain/ensemble';

@@ -1,9 +1,10 @@
 import { type Instant, instant } from '../../../engine/kernel/ids';
 import { toArray } from '../../../engine/kernel/vector';
+import { lastBootOf } from '../../../engine/narration/opening-scene';
+import { currentTrace } from '../../../engine/runs/selectors';
 import type { Two } from '../../../engine/runs/two-runs';
 import { type Moment, otherSide, type Side } from '../../../engine/runs/two-runs';
 import type { PlayerState } from '../../player/contract';
-import { lastBootOf } from '../../player/story/beginning';
 import { stopOf, toldRun } from '../../player/story/told-run';
 import { jitter } from './differences';
 
@@ -20,7 +21,7 @@ export const stopsOf = (state: PlayerState): readonly Stop[] =>
   toArray(toldRun(state).telling.scenes)
     .map(({ at, claim }, i) => ({
       from: at,
-      at: instant(Math.max(stopOf(state, i) ?? at, lastBootOf(state))),
+      at: instant(Math.max(stopOf(state, i) ?? at, lastBootOf(currentTrace(state)))),
       says: JSON.stringify(claim.says),
       isAlarm: claim.tone === 'broken',
     }))

@@ -1,10 +1,10 @@
-import { type Work } from '../../../engine/runs/work';
 import type { CrashOutcome, CrashPoint, CrashTable } from '../../../engine/contract/crash-point';
 import { nameIn } from '../../../engine/kernel/world';
 import { listPoints } from '../../../engine/runs/crash-points/list';
 import { knownOutcome, outcomeOf } from '../../../engine/runs/crash-points/outcome';
 import type { CrashStart } from '../../../engine/runs/crash-points/start';
 import { type Strike, strike } from '../../../engine/runs/crash-points/strike';
+import type { Work } from '../../../engine/runs/work';
 import type { PlayerState } from '../contract';
 import { pendingPoint, playedPoint } from '../story/played-point';
 import { lastPlay, startOf } from './play-point';

@@ -1,10 +1,9 @@
-import { type Work } from '../../../engine/runs/work';
 import type { CrashTable } from '../../../engine/contract/crash-point';
-import { finish } from '../../../engine/runs/work';
 import { commonStart } from '../../../engine/runs/crash-points/common-start';
 import { findPoint, loadCrashTable } from '../../../engine/runs/crash-points/list';
 import type { CrashStart } from '../../../engine/runs/crash-points/start';
 import { strike } from '../../../engine/runs/crash-points/strike';
+import { finish, type Work } from '../../../engine/runs/work';
 import type { PlayedPoint, PlayerState } from '../contract';
 import type { Store } from '../playback/transport';
 import { playedPoint } from '../story/played-point';

@@ -1,7 +1,6 @@
 import { isHoldBack } from '../../../engine/contract/crash-point';
 import type { StepIndex } from '../../../engine/kernel/ids';
 import { toArray } from '../../../engine/kernel/vector';
-import { finish } from '../../../engine/runs/work';
 import type { AnyTrace } from '../../../engine/runs/any-trace';
 import { commandText } from '../../../engine/runs/command-text';
 import type { CrashStart } from '../../../engine/runs/crash-points/start';
@@ -9,6 +8,7 @@ import { storyAfter } from '../../../engine/runs/crash-points/strike';
 import { maxBranches } from '../../../engine/runs/limits';
 import { currentBranch, currentTrace } from '../../../engine/runs/selectors';
 import { instantOf, lastStep } from '../../../engine/runs/timeline';
+import { finish } from '../../../engine/runs/work';
 import { receiptOf } from '../../../engine/story/receipts';
 import { withTrace } from '../branches/branches';
 import type { Forked } from '../branches/fork';

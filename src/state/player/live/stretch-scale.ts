@@ -1,18 +1,19 @@
 import { createTranslator } from '../../../engine/i18n/translator';
 import type { Instant, StepIndex } from '../../../engine/kernel/ids';
 import { lowerBound, slice } from '../../../engine/kernel/vector';
+import { shortestSentence } from '../../../engine/narration/quick-pace';
+import { secondsToRead } from '../../../engine/narration/reading-time';
+import { lengthened, withTimeForVotes } from '../../../engine/narration/timed-legs';
 import { changedVotes } from '../../../engine/story/changed-votes';
 import { type Interval, legsOf } from '../../../engine/story/pacing';
-import { shortestSentence } from '../../../engine/story/quick-pace';
 import { type Scale, usualLatency } from '../../../engine/story/reading';
 import { type Scene, type Telling, tell } from '../../../engine/story/telling';
-import { lengthened, withTimeForVotes } from '../../../engine/story/timed-legs';
 import { withTrace } from '../branches/branches';
 import type { PlayerState } from '../contract';
-import { lastScene } from '../story/last-scene';
+import { narrationOf } from '../story/narration-of';
 import { playsQuickly } from '../story/pace';
 import { liveHeadline } from '../story/played-run';
-import { secondsToRead, toldRun } from '../story/told-run';
+import { toldRun } from '../story/told-run';
 import type { LiveStretch } from './live-stretch';
 
 /** Keeps the scale growing, even between two steps that follow each other at once. */
@@ -67,7 +68,7 @@ function headlinesIn({ trace, from }: LiveStretch, state: PlayerState, storyEnd:
   const copy = { ...state, branches: withTrace(state.branches, state.branch, trace) };
   const shown = (scene: Scene): Scene => {
     const headline = liveHeadline(scene, copy, storyEnd);
-    return headline.step <= storyEnd ? lastScene(headline, copy, storyEnd) : headline;
+    return headline.step <= storyEnd ? narrationOf(copy).restingAt(headline, storyEnd) : headline;
   };
   return scenesFrom(from, toldRun(copy).telling)
     .map((scene) => ({ ...scene, claim: shown(scene).claim }))

@@ -1,12 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { at, last } from '../../../engine/kernel/vector';
+import { readingSeconds } from '../../../engine/narration/reading-time';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { lastStep } from '../../../engine/runs/timeline';
 import { createPlayer } from '../create-player';
 import { entry, playerOf, stillClock } from '../player-fixture';
 import { sourceOf } from '../source-fixture';
 import { startOfStory } from '../story/beginning';
-import { readingSeconds, toldRun } from '../story/told-run';
+import { toldRun } from '../story/told-run';
 import { hasEnded } from './transport';
 
 const text = '---\nservers: 3\nseed: 3\n---\nrun settled\nS1 create /a "1"\nrun settled\n';

@@ -1,5 +1,5 @@
 import { type Instant, instant } from '../../../engine/kernel/ids';
-import { at } from '../../../engine/kernel/vector';
+import { startAt } from '../../../engine/narration/opening-scene';
 import { currentTrace } from '../../../engine/runs/selectors';
 import type { PlayerState, PlayerStore } from '../contract';
 import { toldRun } from './told-run';
@@ -9,13 +9,7 @@ export const beginStory = (player: PlayerStore): void => player.getState().seek(
 
 export function startOfStory(state: PlayerState): Instant {
   const { opening } = toldRun(state);
-  return opening === null ? state.playhead : instant(Math.max(opening.at, lastBootOf(state)));
-}
-
-/** A sentence can begin before all processes run. */
-export function lastBootOf(state: PlayerState): number {
-  const { steps, setup } = currentTrace(state);
-  return at(steps, setup.processes.length - 1)?.at ?? 0;
+  return opening === null ? state.playhead : startAt(opening, currentTrace(state));
 }
 
 /** Where the earliest of these stories begins. */

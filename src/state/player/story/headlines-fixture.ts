@@ -1,8 +1,8 @@
 import { createTranslator } from '../../../engine/i18n/translator';
+import { secondsToRead } from '../../../engine/narration/reading-time';
 import type { LiveCluster } from '../live/live-fixture';
 import { isMoving } from '../playback/is-moving';
 import { headlineScene } from './played-run';
-import { secondsToRead } from './told-run';
 
 export interface Headline {
   readonly kind: string;

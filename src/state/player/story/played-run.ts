@@ -1,48 +1,41 @@
-import { createTranslator } from '../../../engine/i18n/translator';
-import { assert } from '../../../engine/kernel/assert';
+// Picks the scene of the narration that the headline shows.
 import { isByHand } from '../../../engine/kernel/by-hand';
-import { firstIndex } from '../../../engine/kernel/first-index';
 import type { StepIndex } from '../../../engine/kernel/ids';
-import { oncePer } from '../../../engine/kernel/once-per';
-import { slice } from '../../../engine/kernel/vector';
+import { type KeyScene, keyAt, restingScene } from '../../../engine/narration/key-scenes';
+import type { NarratedRun } from '../../../engine/narration/narration';
 import { currentTrace, worldAtPlayhead } from '../../../engine/runs/selectors';
-import { endOf, lastStep } from '../../../engine/runs/timeline';
-import { type ChangedVote, changedVotes } from '../../../engine/story/changed-votes';
-import { type KeyScene, keyScenes, keySentencesOf, restingScene } from '../../../engine/story/key-scenes';
-import { quickPace } from '../../../engine/story/quick-pace';
-import { usualLatency } from '../../../engine/story/reading';
 import type { Scene } from '../../../engine/story/telling';
 import type { PlayerState } from '../contract';
-import { lastBootOf, startOfStory } from './beginning';
-import { lastScene } from './last-scene';
+import { narrationOf } from './narration-of';
 import { playsQuickly } from './pace';
-import { toldTrace } from './partly-told';
-import { playedPoint } from './played-point';
-import { pointStory } from './point-story';
 import { isTold } from './story-end';
-import { tabOpening } from './tab-opening';
-import { currentScene, type PacedRun, secondsToRead, toldRun } from './told-run';
+import { currentScene, toldRun } from './told-run';
 
 /** The run with the clock at which the player plays it. Exports take `toldRun`, whose clock has time for every sentence. */
-export const playedRun = (state: PlayerState): PacedRun => (playsQuickly(state) ? quickRun(state) : toldRun(state));
+export const playedRun = (state: PlayerState): NarratedRun =>
+  playsQuickly(state) ? narrationOf(state).quick() : toldRun(state);
 
 /** The scene whose sentence is the headline: a key scene while time passes, and a whole one in a pause and at the end. */
 export function headlineScene(state: PlayerState): Scene | null {
-  const scene = toldHeadline(state);
-  if (scene === null || state.isPlaying || !state.isLive) return scene;
-  const isOver = isAtEnd(state) || (state.life !== null && scene.step <= state.life.storyEnd);
-  return isOver ? lastScene(scene, state) : scene;
+  const exact = currentScene(state);
+  if (exact === null) return null;
+  const scene = playsQuickly(state) && !isByHand(worldAtPlayhead(state)) ? quickScene(exact, state) : exact;
+  return restsOn(scene, state) ? narrationOf(state).restingAt(scene, state.step) : scene;
 }
 
-function toldHeadline(state: PlayerState): Scene | null {
-  const scene = currentScene(state);
-  if (scene === null || !playsQuickly(state) || isByHand(worldAtPlayhead(state))) return scene;
+function quickScene(exact: Scene, state: PlayerState): Scene {
   const { isPlaying, life } = state;
   // The election after a crash point can begin in the middle of a scene.
-  if (isPlaying) return keyOf({ step: state.step < scene.step ? scene.step : state.step }, state);
-  if (isAtEnd(state)) return restingScene(keyOf(scene, state));
-  if (life === null || (life.isPaused && scene.step > life.storyEnd)) return scene;
-  return liveHeadline(scene, state, life.storyEnd);
+  if (isPlaying) return keyOf({ step: state.step < exact.step ? exact.step : state.step }, state);
+  if (isAtEnd(state)) return restingScene(keyOf(exact, state));
+  if (life === null || (life.isPaused && exact.step > life.storyEnd)) return exact;
+  return liveHeadline(exact, state, life.storyEnd);
+}
+
+/** Whether this scene is the last word of a story in Play. */
+function restsOn(scene: Scene, state: PlayerState): boolean {
+  const { isPlaying, isLive, isWorkbench, life } = state;
+  return isLive && !isWorkbench && !isPlaying && (isAtEnd(state) || (life !== null && scene.step <= life.storyEnd));
 }
 
 /** Whether the run of a tab asks for the kill at the playhead. */
@@ -66,46 +59,5 @@ function isAtEnd(state: PlayerState): boolean {
 }
 
 /** The key scene that covers a scene. */
-export function keyOf(scene: Pick<Scene, 'step'>, state: PlayerState): KeyScene {
-  const { keys } = quickRun(state);
-  const key = keys[firstIndex(keys, ({ step }) => step > scene.step) - 1];
-  assert(key !== undefined, 'the first scene is a key scene');
-  return key;
-}
-
-interface RunWithKeys extends PacedRun {
-  readonly keys: readonly KeyScene[];
-  readonly changes: readonly ChangedVote[];
-  /** The same run is shorter when its crash point plays again. */
-  readonly isFirstPoint: boolean | undefined;
-}
-
-const quickRuns = new WeakMap<PacedRun, RunWithKeys>();
-
-export function quickRun(state: PlayerState): RunWithKeys {
-  const told = toldRun(state);
-  const known = quickRuns.get(told);
-  const isFirstPoint = playedPoint(state)?.isFirst;
-  if (known !== undefined && known.isFirstPoint === isFirstPoint) return known;
-  const { telling, opening } = told;
-  const trace = toldTrace(state);
-  const words = createTranslator(state.language);
-  const plainKeys = keyScenes(slice(telling.scenes), keySentencesOf(state.entry.story, trace.setup));
-  const ofTab = tabOpening(plainKeys, state);
-  const start = opening !== null && opening.step < state.scriptEnd ? startOfStory(state) : lastBootOf(state);
-  const usual = usualLatency(trace);
-  const votes = changedVotes(telling.lanes, usual);
-  const restsOn = (key: KeyScene): Scene => lastScene(restingScene(key), state, lastStep(trace));
-  const paced = { telling, restsOn, start, opensInMotion: ofTab !== null, end: endOf(trace), usual };
-  const clockOf = oncePer((keys: readonly KeyScene[]) =>
-    quickPace({ ...paced, keys, changes: unrushed(votes, keys) }, (scene) => secondsToRead(scene, words)),
-  );
-  const keys = pointStory(ofTab ?? plainKeys, state, clockOf);
-  const run = { ...told, keys, changes: unrushed(votes, keys), reading: clockOf(keys), isFirstPoint };
-  quickRuns.set(told, run);
-  return run;
-}
-
-/** The changed votes that get their own time, and a cause on their card. */
-const unrushed = (changes: readonly ChangedVote[], keys: readonly KeyScene[]): readonly ChangedVote[] =>
-  changes.filter(({ to }) => !keys[firstIndex(keys, ({ at }) => at > to) - 1]?.isRushed);
+export const keyOf = ({ step }: Pick<Scene, 'step'>, state: PlayerState): KeyScene =>
+  keyAt(narrationOf(state).quick().keys, step);

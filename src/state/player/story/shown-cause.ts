@@ -6,8 +6,9 @@ import { stepAt } from '../../../engine/runs/timeline';
 import type { ChangedVote } from '../../../engine/story/changed-votes';
 import { secondAt } from '../../../engine/story/reading';
 import type { PlayerState } from '../contract';
+import { narrationOf } from './narration-of';
 import { playsQuickly } from './pace';
-import { headlineScene, keyOf, quickRun } from './played-run';
+import { headlineScene, keyOf } from './played-run';
 
 /** How long the cause of a changed vote shows. If the changes are closer than `least`, it would only flicker. */
 const causeSeconds = { least: 0.5, most: 1.3 };
@@ -21,7 +22,7 @@ export function shownCause(state: PlayerState): Cause | undefined {
   const change = lastChange(state);
   const ofChange = change && causeOf(change, state);
   if (!change || !ofChange) return own;
-  const { reading } = quickRun(state);
+  const { reading } = narrationOf(state).quick();
   if (secondAt(reading, state.playhead) - secondAt(reading, change.to) <= causeSeconds.most) return ofChange;
   // If the cause of the sentence came back, its card would seem to change its vote again.
   return change.to > key.at && change.process !== own?.process ? undefined : own;
@@ -31,7 +32,7 @@ export function shownCause(state: PlayerState): Cause | undefined {
 function lastChange(state: PlayerState): ChangedVote | undefined {
   const { playhead, isPlaying, isAtSentence, life } = state;
   if (life !== null || (isAtSentence && !isPlaying)) return undefined;
-  const { changes } = quickRun(state);
+  const { changes } = narrationOf(state).quick();
   const change = changes[firstIndex(changes, ({ to }) => to > playhead) - 1];
   return change && change.least >= causeSeconds.least ? change : undefined;
 }

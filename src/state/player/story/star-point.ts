@@ -1,11 +1,10 @@
-import { cached, type Work } from '../../../engine/runs/work';
 import type { CrashPoint } from '../../../engine/contract/crash-point';
 import { isByHand } from '../../../engine/kernel/by-hand';
 import { at } from '../../../engine/kernel/vector';
-import { finish } from '../../../engine/runs/work';
 import { type CrashStart, type Origin, startAt, startingSteps } from '../../../engine/runs/crash-points/start';
 import { strike } from '../../../engine/runs/crash-points/strike';
 import { currentTrace, runUpTo } from '../../../engine/runs/selectors';
+import { cached, finish, type Work } from '../../../engine/runs/work';
 import type { PlayerState, ReachedPoint } from '../contract';
 import { isUntouchedTab, keptStart, originOf } from './point-origin';
 import { livesOn } from './story-end';

@@ -1,4 +1,3 @@
-import { liveRules, scenarioRules, stepOrStop } from '../../../engine/runs/run-to-rest';
 import type { ProtocolEntry } from '../../../engine/contract/entry';
 import { isAtRest } from '../../../engine/contract/is-at-rest';
 import { oncePer } from '../../../engine/kernel/once-per';
@@ -7,6 +6,7 @@ import type { AnyTrace } from '../../../engine/runs/any-trace';
 import { foresee } from '../../../engine/runs/foresee';
 import type { Place } from '../../../engine/runs/place-at';
 import { resizedId } from '../../../engine/runs/resized-id';
+import { liveRules, scenarioRules, stepOrStop } from '../../../engine/runs/run-to-rest';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { lastStep } from '../../../engine/runs/timeline';
 import { isChanged, sharedSteps } from '../branches/branches';
@@ -44,5 +44,7 @@ function rulesOfRun(state: PlayerState): typeof scenarioRules {
 // Several views ask in every frame.
 const settledIn = oncePer(({ dialect }: ProtocolEntry) => oncePer((trace: AnyTrace) => isAtRest(trace, dialect)));
 const stopsUnder = oncePer((rulesFor: typeof scenarioRules) =>
-  oncePer((entry: ProtocolEntry) => oncePer((trace: AnyTrace) => typeof stepOrStop(trace, entry, rulesFor(trace)) === 'string')),
+  oncePer((entry: ProtocolEntry) =>
+    oncePer((trace: AnyTrace) => typeof stepOrStop(trace, entry, rulesFor(trace)) === 'string'),
+  ),
 );

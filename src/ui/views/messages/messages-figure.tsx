@@ -8,9 +8,9 @@ import { stillDiagramInParts } from '../../../engine/messages/diagram/still-diag
 import { excerptOf, participantsOf } from '../../../engine/messages/excerpt';
 import { exchangeOf } from '../../../engine/messages/exchange';
 import type { Exchange } from '../../../engine/messages/exchange-types';
-import { finish } from '../../../engine/runs/work';
 import { readBothLanguages } from '../../../engine/questions/figure-plan';
 import type { RunFigure } from '../../../engine/questions/run-figure';
+import { finish } from '../../../engine/runs/work';
 import { type DrawnFigure, type FigureContext, figureWidth } from '../answer-figure';
 import { drawPartition } from './draw-partition';
 import { Shapes } from './shapes';

@@ -1,14 +1,14 @@
 import { isDown, type Place } from '../../../engine/contract/story';
 import { createTranslator } from '../../../engine/i18n/translator';
 import { at, slice } from '../../../engine/kernel/vector';
+import { saidIn, withNotes } from '../../../engine/narration/notes';
+import { readingAloud } from '../../../engine/narration/reading-time';
 import { openScenario } from '../../../engine/runs/opening';
 import type { Registry, ScenarioSource } from '../../../engine/runs/registry';
-import { withNotes } from '../../../engine/story/notes';
 import { lengthOf, type Reading, secondAt } from '../../../engine/story/reading';
 import type { Telling } from '../../../engine/story/telling';
 import { tellInParts } from '../../../engine/story/telling';
 import type { Language } from '../../../state/player/contract';
-import { readingAloud, saidIn } from '../../../state/player/story/told-run';
 import { paintOf } from '../../stage/era-colour';
 import { eraClass } from '../../stage/mark';
 

@@ -3,11 +3,11 @@ import { loadExportTexts } from '../../../../engine/i18n/load-texts';
 import { createTranslator } from '../../../../engine/i18n/translator';
 import { useWords } from '../../../../engine/i18n/use-words';
 import { textOf } from '../../../../engine/lessons/lesson-text';
-import { madeRunOf } from '../../../../engine/runs/made-run';
+import { narrate } from '../../../../engine/narration/narrate';
+import { plainOptions } from '../../../../engine/narration/narration';
 import { lastStep } from '../../../../engine/runs/timeline';
 import type { Shown } from '../../../../state/page/study-player';
 import { usePage } from '../../../../state/page/use-page';
-import { toldRun } from '../../../../state/player/story/told-run';
 import { PrintedBand } from '../../../../ui/band/printed-band';
 import { views } from '../../../../ui/band/views';
 import { inParts } from '../../../../ui/hooks/in-parts';
@@ -70,7 +70,7 @@ function PrintedPicture({ planned, View, quotes }: PrintedPictureProps): JSX.Ele
   const language = usePage((page) => page.language);
   const trace = shownTrace(stretch, isSealed);
   const run = useMemo(
-    () => toldRun({ ...madeRunOf(trace, entry, ''), scriptEnd: lastStep(trace), language, isWorkbench: false }),
+    () => narrate(trace, entry, plainOptions(language, lastStep(trace))).everyStep,
     [trace, entry, language],
   );
   const stops = seeAlso.map((index) => String(index + 1));

@@ -11,8 +11,8 @@ import { stillDiagramInParts } from '../../../../engine/messages/diagram/still-d
 import { exchangeInParts } from '../../../../engine/messages/exchange-in-parts';
 import { isEvent } from '../../../../engine/messages/figure/figure';
 import { firstStepOf } from '../../../../engine/messages/first-step';
+import { withoutHandling } from '../../../../engine/narration/without-handling';
 import { tell, tellInParts } from '../../../../engine/story/telling';
-import { withoutHandling } from '../../../../engine/story/without-handling';
 import { type SummaryLine, sentencesText, summaryOf } from '../../../../engine/trace-formats/report/summary';
 import type { StepRange } from '../../../../engine/trace-formats/step-range';
 import type { StretchOfStop } from './stretch-plan';

@@ -1,4 +1,3 @@
-import { runToRest, scenarioRules } from '../../../../engine/runs/run-to-rest';
 import type { Instant } from '../../../../engine/kernel/ids';
 import { toArray } from '../../../../engine/kernel/vector';
 import type { PerformedStop } from '../../../../engine/lessons/perform-lesson';
@@ -7,6 +6,7 @@ import { shownStart } from '../../../../engine/lessons/shown-start';
 import type { Stretch } from '../../../../engine/lessons/staging';
 import type { AnyTrace } from '../../../../engine/runs/any-trace';
 import { foresee } from '../../../../engine/runs/foresee';
+import { runToRest, scenarioRules } from '../../../../engine/runs/run-to-rest';
 import { currentTrace } from '../../../../engine/runs/selectors';
 import { lastStep } from '../../../../engine/runs/timeline';
 import { secondAt } from '../../../../engine/story/reading';

@@ -1,9 +1,9 @@
 import { foundId } from '../../../../engine/findings/found-id';
 import type { Translate } from '../../../../engine/i18n/translator';
 import { at, last, lowerBound, toArray } from '../../../../engine/kernel/vector';
+import { notesUpTo, onPaper, saidIn } from '../../../../engine/narration/notes';
 import { currentTrace } from '../../../../engine/runs/selectors';
 import { otherSide } from '../../../../engine/runs/two-runs';
-import { onPaper } from '../../../../engine/story/notes';
 import { protocolNameIn } from '../../../../engine/story/protocol-name';
 import { defaultTitle } from '../../../../engine/trace-formats/report/default-title';
 import { stepsFitOn } from '../../../../engine/trace-formats/report/report';
@@ -19,7 +19,7 @@ import type { Whereabouts } from '../../../../state/page/contract';
 import { originOf } from '../../../../state/page/way-back';
 import { sharedSteps } from '../../../../state/player/branches/branches';
 import type { PlayerState } from '../../../../state/player/contract';
-import { notesOf, saidIn, toldRun } from '../../../../state/player/story/told-run';
+import { toldRun } from '../../../../state/player/story/told-run';
 import { inParts } from '../../../../ui/hooks/in-parts';
 import { laneChoiceOf } from '../../../../ui/views/messages/lane-choice';
 import type { ExportSettings } from './settings';
@@ -75,7 +75,7 @@ export function reportTitle(state: PlayerState, range: StepRange, words: Transla
 const partsOf = (state: PlayerState): Omit<OtherRun, 'title' | 'range'> => ({
   trace: currentTrace(state),
   entry: state.entry,
-  notes: saidIn(state.language, onPaper(notesOf(state))),
+  notes: saidIn(state.language, onPaper(notesUpTo(state.notes, sharedSteps(state)))),
 });
 
 const mostBranches = 6;

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { instant, stepIndex } from '../kernel/ids';
 import { emptyVector, toArray, vectorOf } from '../kernel/vector';
+import type { Scene, Telling } from '../story/telling';
 import { withNotes } from './notes';
-import type { Scene, Telling } from './telling';
 
 const scene = (step: number, text: string): Scene => ({
   ...{ step: stepIndex(step), at: instant(step * 10) },

@@ -1,12 +1,12 @@
 import { firstIndex } from '../kernel/first-index';
 import type { Instant } from '../kernel/ids';
 import { lowerBound, slice } from '../kernel/vector';
+import type { ChangedVote } from '../story/changed-votes';
+import { type Interval, idleAbove, type Leg, legsOfScene, roundsOf } from '../story/pacing';
+import type { PacedReading, ReadingTime } from '../story/reading';
+import type { Telling } from '../story/telling';
 import { type Busy, busyIn, overlaps } from './busy-times';
-import type { ChangedVote } from './changed-votes';
 import { type KeyScene, restingScene } from './key-scenes';
-import { type Interval, idleAbove, type Leg, legsOfScene, roundsOf } from './pacing';
-import type { PacedReading, ReadingTime } from './reading';
-import type { Telling } from './telling';
 import {
   lengthened,
   lengthenedInMotion,
@@ -32,7 +32,7 @@ const longestPauses = 8;
 /** A wait without heartbeats gets this share of the time that it has when every step is explained. */
 const waitShare = 0.5;
 
-export interface QuickRun {
+export interface RunToPace {
   readonly telling: Telling;
   readonly keys: readonly KeyScene[];
   readonly changes?: readonly ChangedVote[];
@@ -48,7 +48,7 @@ export interface QuickRun {
 }
 
 /** The clock that the messages set. Each key sentence still gets its time to read, and each changed vote its time to be seen. */
-export function quickPace(run: QuickRun, timeOf: ReadingTime): PacedReading {
+export function quickPace(run: RunToPace, timeOf: ReadingTime): PacedReading {
   const { telling, keys, changes = [], start = 0, opensInMotion = false, end, usual } = run;
   const rounds = roundsOf(slice(telling.pulses), usual);
   const busy = busyIn(telling, usual);

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { vectorOf } from '../kernel/vector';
+import { lengthOf, secondAt } from '../story/reading';
 import { keyScenes } from './key-scenes';
 import { quickPace } from './quick-pace';
-import { lengthOf, secondAt } from './reading';
 
 /** One message flies from 0 to `arrival`, and the second sentence begins at `next`. A usual latency is 1000. */
 function secondsOf({ arrival, next, toRead }) {

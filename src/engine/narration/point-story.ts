@@ -1,15 +1,20 @@
-import { isShipped } from '../../../engine/kernel/code';
-import type { Facts } from '../../../engine/kernel/protocol';
-import { at, toArray } from '../../../engine/kernel/vector';
-import { nameIn } from '../../../engine/kernel/world';
-import { currentTrace } from '../../../engine/runs/selectors';
-import { endOf, instantOf, stepAt } from '../../../engine/runs/timeline';
-import type { KeyScene } from '../../../engine/story/key-scenes';
-import { withElectionAt, withHeadline, withShortElection } from '../../../engine/story/point-keys';
-import { lengthOf, type Scale, secondAt } from '../../../engine/story/reading';
-import type { PlayedPoint, PlayerState } from '../contract';
-import { playedPoint } from './played-point';
-import { toldRun } from './told-run';
+import { isShipped } from '../kernel/code';
+import type { Facts } from '../kernel/protocol';
+import { at, toArray } from '../kernel/vector';
+import { nameIn } from '../kernel/world';
+import type { AnyTrace } from '../runs/any-trace';
+import { endOf, instantOf, stepAt } from '../runs/timeline';
+import { lengthOf, secondAt } from '../story/reading';
+import type { Telling } from '../story/telling';
+import type { KeyScene } from './key-scenes';
+import type { NarratedPoint, QuickRun } from './narration';
+import { withElectionAt, withHeadline, withShortElection } from './point-keys';
+
+/** The whole run. That of the point ends with its fault. */
+interface ToldTrace {
+  readonly trace: AnyTrace;
+  readonly telling: Telling;
+}
 
 /** From the request of a crash point to its outcome. */
 const mostSeconds = 25;
@@ -17,13 +22,12 @@ const mostSeconds = 25;
 /** The key scenes of a run with a crash point. Only the first point tells its whole election, and only if it has the time. */
 export function pointStory(
   keys: readonly KeyScene[],
-  state: PlayerState,
-  clockOf: (keys: readonly KeyScene[]) => Scale,
+  played: NarratedPoint,
+  run: ToldTrace,
+  paced: (keys: readonly KeyScene[]) => QuickRun,
 ): readonly KeyScene[] {
-  const played = playedPoint(state);
-  if (played === null) return keys;
   const { trace, askedAt, struckAt, endsAt, point, first } = played;
-  const nextAct = at(currentTrace(state).interventions, trace.interventions.length);
+  const nextAct = at(run.trace.interventions, trace.interventions.length);
   const end = Math.min(endsAt + 1, nextAct?.step ?? Number.POSITIVE_INFINITY);
   const headline = point.headline && { id: point.headline.id, values: headlineValues(played) };
   const before = withAnnouncement(
@@ -34,13 +38,13 @@ export function pointStory(
   const told = keys
     .filter(({ step }) => step >= struckAt && step < end)
     .map((key) => ({ ...(headline && key.step === struckAt ? withHeadline(key, headline) : key), isBrief: true }));
-  const own = withElection(told, played, state);
+  const own = withElection(told, played, run);
   const whole = [...before, ...own, ...after];
-  const { electionPart, buttons } = state.entry.story;
+  const { electionPart, buttons } = played.start.entry.story;
   // Without a majority, or with a rule off, an election is no routine.
   if (electionPart === undefined || !buttons?.canSpareLeader?.(first) || !isShipped(trace.setup)) return whole;
   if (played.isFirst) {
-    const clock = clockOf(whole);
+    const clock = paced(whole).reading;
     const ending = after[0] === undefined ? lengthOf(clock) : secondAt(clock, after[0].at);
     if (ending - secondAt(clock, instantOf(trace, askedAt)) <= mostSeconds) return whole;
   }
@@ -48,7 +52,7 @@ export function pointStory(
 }
 
 /** Kill seems not to work if the request that it needs begins without a word. */
-function withAnnouncement(keys: readonly KeyScene[], played: PlayedPoint): readonly KeyScene[] {
+function withAnnouncement(keys: readonly KeyScene[], played: NarratedPoint): readonly KeyScene[] {
   const { isChosen, askedAt, start, world, victim } = played;
   const position = keys.findIndex(({ step }) => step === askedAt);
   const key = keys[position];
@@ -59,20 +63,24 @@ function withAnnouncement(keys: readonly KeyScene[], played: PlayedPoint): reado
     values,
     isGeneral: true,
   } as const;
-  return keys.with(position, { ...key, claim: { ...key.claim, says, because: key.claim.says } });
+  return keys.with(position, {
+    ...key,
+    claim: { ...key.claim, says, because: key.claim.says },
+    writtenBy: 'pointStory',
+  });
 }
 
-function withElection(keys: readonly KeyScene[], { trace }: PlayedPoint, state: PlayerState): readonly KeyScene[] {
-  const { electionPart } = state.entry.story;
+function withElection(keys: readonly KeyScene[], { trace, start }: NarratedPoint, run: ToldTrace): readonly KeyScene[] {
+  const { electionPart } = start.entry.story;
   if (electionPart === undefined || keys.some(({ claim }) => electionPart(claim) !== null)) return keys;
-  const [timeout] = toldRun(state)
-    .telling.lanes.flatMap(({ spans }) => toArray(spans))
+  const [timeout] = run.telling.lanes
+    .flatMap(({ spans }) => toArray(spans))
     .filter((span) => span.at > endOf(trace) && span.place.role === 'looking')
     .sort((a, b) => a.at - b.at);
-  return timeout ? withElectionAt(keys, { at: timeout.at, step: stepAt(currentTrace(state), timeout.at) }) : keys;
+  return timeout ? withElectionAt(keys, { at: timeout.at, step: stepAt(run.trace, timeout.at) }) : keys;
 }
 
-function headlineValues(played: PlayedPoint): Facts {
+function headlineValues(played: NarratedPoint): Facts {
   const { world, victim, start, point, trace } = played;
   const holders = world.processes.filter((each) => start.table.stateOf(each, played, null) === 'saved');
   const holder = holders.find(({ id }) => id !== victim)?.id ?? victim;

@@ -1,6 +1,6 @@
 import { toArray, vectorOf } from '../kernel/vector';
-import { choiceKind } from './choice-claim';
-import type { Scene, Telling } from './telling';
+import { choiceKind } from '../story/choice-claim';
+import type { Scene, Telling } from '../story/telling';
 
 /** Whether a sentence tells how the user steers a run by hand, and not what a process does. */
 const tellsHandling = ({ claim: { kind } }: Scene): boolean => kind === choiceKind || kind === 'act.byHand';

@@ -1,8 +1,15 @@
 import type { Subject } from '../contract/describe';
 import type { Claim } from '../contract/story';
+import type { LanguageTag } from '../i18n/languages';
+import { createTranslator } from '../i18n/translator';
 import type { Instant, StepIndex } from '../kernel/ids';
+import { runLimits } from '../kernel/limits';
 import { at, slice, vectorOf } from '../kernel/vector';
-import type { Scene, Telling } from './telling';
+import type { AnyTrace } from '../runs/any-trace';
+import type { Note } from '../runs/made-run';
+import { endOf, lastStep } from '../runs/timeline';
+import type { Scene, Telling } from '../story/telling';
+import type { NarrationOptions } from './narration';
 
 /** A note of a scenario in the language of the reader. It can begin with the title of a chapter, in square brackets. */
 export interface SaidNote {
@@ -11,6 +18,28 @@ export interface SaidNote {
   readonly text: string;
   readonly about?: readonly Subject[];
 }
+
+/** The notes of the scenario that fit this run, in the language of the reader. */
+export function notesToSay(
+  trace: AnyTrace,
+  { notes, sharedUntil, canAct, language }: NarrationOptions,
+): readonly SaidNote[] {
+  const own = notesUpTo(notes, sharedUntil);
+  const said = saidIn(language, canAct ? own : onPaper(own));
+  if (trace.steps.length < runLimits.steps) return said;
+  // A full run takes no more acts. So it must not end with a note that asks for one.
+  return [
+    ...said,
+    { step: lastStep(trace), at: endOf(trace), text: createTranslator(language)('playing.halted.limit') },
+  ];
+}
+
+/** The last note of each step up to this one. Later notes do not fit a run that has left the scenario. */
+export const notesUpTo = (notes: readonly Note[], last: StepIndex): readonly Note[] =>
+  notes.filter((note) => note.step <= last && notes.findLast(({ step }) => step <= note.step) === note);
+
+export const saidIn = (language: LanguageTag, notes: readonly Note[]): readonly SaidNote[] =>
+  notes.map((note) => ({ ...note, text: note.text[language] ?? note.text.en ?? '' }));
 
 /** Says the notes of a scenario instead of the claims at the same moment. A note lasts until the next claim. */
 export function withNotes(telling: Telling, notes: readonly SaidNote[]): Telling {
@@ -69,5 +98,5 @@ function sceneOf({ at, step, text: whole, ...pointer }: SaidNote, { claim, step:
     countedSlot: undefined,
     finishedTally: undefined,
   };
-  return { step, at, claim: noted };
+  return { step, at, claim: noted, writtenBy: 'withNotes' };
 }

@@ -1,10 +1,13 @@
 import type { KeySentence, KeySentences } from '../contract/key-sentences';
 import type { Claim, Story, StorySentence } from '../contract/story';
+import { assert } from '../kernel/assert';
 import { isShipped } from '../kernel/code';
+import { firstIndex } from '../kernel/first-index';
+import type { StepIndex } from '../kernel/ids';
 import type { ProtocolTypes } from '../kernel/protocol';
 import type { Setup } from '../kernel/world';
-import type { Scene } from './telling';
-import { timeoutKind } from './timeout-claims';
+import type { Scene } from '../story/telling';
+import { timeoutKind } from '../story/timeout-claims';
 
 /** What the page says while a run plays, up to the next key scene. Its claim has one line, unless it must stay whole. */
 export interface KeyScene extends Scene {
@@ -41,6 +44,7 @@ export function keyScenes(scenes: Iterable<Scene>, table: KeySentences): readonl
     keys.push({
       ...scene,
       claim: says === null ? claim : { ...claim, says, because: null },
+      writtenBy: says === null || says === claim.says ? scene.writtenBy : 'keyScenes',
       whole: scene,
       covered: [],
       isOutcome: covering?.isOutcome === true,
@@ -50,6 +54,13 @@ export function keyScenes(scenes: Iterable<Scene>, table: KeySentences): readonl
     });
   }
   return keys;
+}
+
+/** The key scene that covers a step. */
+export function keyAt(keys: readonly KeyScene[], step: StepIndex): KeyScene {
+  const key = keys[firstIndex(keys, (each) => each.step > step) - 1];
+  assert(key !== undefined, 'the first scene is a key scene');
+  return key;
 }
 
 /** The scene that remains if the story ends with this key scene. */

@@ -1,7 +1,7 @@
 import { firstIndex } from '../kernel/first-index';
 import type { Instant } from '../kernel/ids';
-import type { ChangedVote } from './changed-votes';
-import type { Leg } from './pacing';
+import type { ChangedVote } from '../story/changed-votes';
+import type { Leg } from '../story/pacing';
 
 export interface TimedLeg extends Leg {
   readonly seconds: number;

@@ -1,8 +1,8 @@
 import { firstIndex } from '../kernel/first-index';
 import type { Instant } from '../kernel/ids';
 import { slice } from '../kernel/vector';
-import { type Interval, idleAbove } from './pacing';
-import type { Flight, Telling } from './telling';
+import { type Interval, idleAbove } from '../story/pacing';
+import type { Flight, Telling } from '../story/telling';
 
 /** The times in which messages fly, in order. Heartbeats do not count, nor does a message that a cut or a slow link holds up. */
 export interface Busy {

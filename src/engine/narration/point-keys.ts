@@ -7,13 +7,14 @@ import type { KeyScene } from './key-scenes';
 export const withHeadline = (key: KeyScene, says: Sentence): KeyScene =>
   key.claim.tone === 'broken'
     ? key
-    : { ...key, claim: { ...key.claim, says: { ...says, isGeneral: true }, because: null } };
+    : { ...key, claim: { ...key.claim, says: { ...says, isGeneral: true }, because: null }, writtenBy: 'pointStory' };
 
 const electionBegins: Sentence = { id: 'story.point.election', values: {} };
 
 const asElection = (key: KeyScene): KeyScene => ({
   ...key,
   claim: { ...key.claim, says: electionBegins, because: null, next: null, cause: undefined },
+  writtenBy: 'pointStory',
 });
 
 /** A story about clients can lack claims for an election. The line of the fault must not stay, because the new leader copies the write. */

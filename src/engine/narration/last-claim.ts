@@ -1,14 +1,15 @@
 import type { ProtocolEntry } from '../contract/entry';
 import type { Receipt } from '../contract/receipt';
 import type { Claim, Past, Waiting } from '../contract/story';
+import { isByHand } from '../kernel/by-hand';
 import type { RequestId } from '../kernel/ids';
 import type { Facts, ProtocolTypes } from '../kernel/protocol';
 import type { Sentence } from '../kernel/sentence';
 import { last } from '../kernel/vector';
 import { nameIn, processOf } from '../kernel/world';
-import { byImportance, fateSentence, fatesSentence, isAlarm, isNews, type Words } from './fate-sentences';
-import { interruptedRequests, isFaultOrRepair, isOpen } from './interrupted';
-import { standingOf } from './standing';
+import { byImportance, fateSentence, fatesSentence, isAlarm, isNews, type Words } from '../story/fate-sentences';
+import { interruptedRequests, isFaultOrRepair, isOpen } from '../story/interrupted';
+import { standingOf } from '../story/standing';
 
 type AnyPast = Past<ProtocolTypes>;
 
@@ -32,7 +33,7 @@ const say = (id: string, values: Facts = {}): Sentence => ({ id: `story.end.${id
  */
 export function lastClaim(end: StoryEnd, words: Words): Claim {
   const { past, entry, told, chosen } = end;
-  if (told.tone === 'broken') return told;
+  if (told.tone === 'broken' || isByHand(past.head.world)) return told;
   const receipts = byImportance(interruptedRequests(past, entry));
   // The cause of a timeout needs both lines.
   if (told.namesCause && !receipts.some(isAlarm)) return told;

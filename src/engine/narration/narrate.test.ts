@@ -1,0 +1,77 @@
+import { describe, expect, it } from 'vitest';
+import { entries } from '../../cli/entries';
+import { sourceOf } from '../../state/player/source-fixture';
+import { createTranslator } from '../i18n/translator';
+import { toArray } from '../kernel/vector';
+import { foresee } from '../runs/foresee';
+import { openScenario } from '../runs/opening';
+import { liveRules } from '../runs/run-to-rest';
+import { lastStep } from '../runs/timeline';
+import { narrate } from './narrate';
+import { plainOptions } from './narration';
+
+const t = createTranslator('en');
+
+function narrated(setup, commands, options = {}) {
+  const text = `---\n{${setup}}\n---\n${commands.replaceAll('; ', '\n')}\n`;
+  const { trace: script, entry, notes, problem } = openScenario(sourceOf('run', text), { entries });
+  expect(problem).toBeNull();
+  const trace = foresee(script, entry, liveRules);
+  const narration = narrate(trace, entry, { ...plainOptions('en', lastStep(script)), notes, ...options });
+  return { ...narration, scenes: toArray(narration.everyStep.telling.scenes), end: lastStep(trace) };
+}
+
+const by = (pass, scenes) => scenes.filter(({ writtenBy }) => writtenBy === pass).map(({ claim }) => t(claim.says));
+const raft = 'protocol: raft, servers: 3';
+
+describe('a scene names the pass that has written', () => {
+  it('a claim of the protocol, and a note in its place', () => {
+    const { scenes } = narrated(raft, 'run settled; note "Look here."; crash leader');
+    expect(by('withNotes', scenes)).toEqual(['Look here.']);
+    expect(by('speak', scenes)).toHaveLength(scenes.length - 1);
+  });
+
+  it('a choice of the user, which it leaves out if the scenario has made it', () => {
+    const commands = 'run settled; by hand; timer leader heartbeat in 0ms';
+    expect(by('choiceClaim', narrated(raft, commands, { sharedUntil: -1 }).scenes)).toHaveLength(1);
+    expect(by('choiceClaim', narrated(raft, commands).scenes)).toEqual([]);
+  });
+
+  it('the cause of a timeout', () => {
+    const { scenes } = narrated(`${raft}, timing: {latency: 300ms}`, '');
+    expect(by('withTimeoutCause', scenes).at(-1)).toBe('So far, the cluster has no lasting leader.');
+  });
+
+  it('a wait', () => {
+    const { scenes } = narrated(raft, 'run settled; crash S2; crash S3');
+    expect(by('tellWaiting', scenes)).not.toEqual([]);
+  });
+
+  it('the opening of a tab, and its invitation', () => {
+    const tab = { isTabRun: true, invitation: { victim: null } };
+    const { keys } = narrated(raft, 'run settled; leader set x 1; run settled', tab).quick();
+    expect(by('tabOpening', keys)).toHaveLength(1);
+    expect(by('withInvitation', keys).at(-1)).toBe('Your turn: kill the leader.');
+  });
+
+  it('a key sentence, unless it only drops the reason', () => {
+    const { keys } = narrated(raft, 'run settled; crash leader').quick();
+    expect(by('keyScenes', keys)).toContainEqual(expect.stringContaining('timed out first'));
+    expect(by('speak', keys)).toContainEqual(expect.stringContaining('dies'));
+  });
+});
+
+describe('the last sentence', () => {
+  const followerDies = 'run settled; crash S2';
+
+  it('says how the cluster stands after an act of the user, as the same object each time', () => {
+    const { scenes, restingAt, end } = narrated(raft, followerDies, { hasActed: true });
+    expect(by('lastClaim', [restingAt(scenes.at(-1), end)])).toEqual([expect.stringContaining('leads')]);
+    expect(restingAt(scenes.at(-1), end)).toBe(restingAt(scenes.at(-1), end));
+  });
+
+  it('stays as it is in a scenario', () => {
+    const { scenes, restingAt, end } = narrated(raft, followerDies);
+    expect(restingAt(scenes.at(-1), end)).toBe(scenes.at(-1));
+  });
+});

@@ -1,0 +1,98 @@
+// The way from a trace to the headline, pass by pass. A scene names the last pass that has changed its words in `writtenBy`.
+import type { ProtocolEntry } from '../contract/entry';
+import { createTranslator } from '../i18n/translator';
+import type { StepIndex } from '../kernel/ids';
+import { oncePer } from '../kernel/once-per';
+import { slice } from '../kernel/vector';
+import type { AnyTrace } from '../runs/any-trace';
+import { foresee } from '../runs/foresee';
+import { runUpTo } from '../runs/selectors';
+import { chaptersOf } from '../story/chapters';
+import { type Scene, type Telling, tell } from '../story/telling';
+import { withInvitation } from './invitation';
+import { keyScenes, keySentencesOf } from './key-scenes';
+import { lastClaim } from './last-claim';
+import type { NarratedRun, Narration, NarrationOptions, QuickRun } from './narration';
+import { notesToSay, withNotes } from './notes';
+import { openingScene } from './opening-scene';
+import { pointStory } from './point-story';
+import { quickRunWith } from './quick-run';
+import { readingAloud } from './reading-time';
+import { tabOpening } from './tab-opening';
+import { withoutHandling } from './without-handling';
+
+/** All that Play says about a run, at both paces. It tells only the steps that `tell` has not seen before. */
+export function narrate(trace: AnyTrace, entry: ProtocolEntry, options: NarrationOptions): Narration {
+  const whole = options.looksAhead ? foresee(trace, entry) : trace;
+  const telling = everySentence(whole, entry, options);
+  const everyStep: NarratedRun = {
+    telling,
+    chapters: chaptersOf(telling.scenes),
+    reading: readingAloud(whole, telling, createTranslator(options.language)),
+    opening: openingScene(trace, telling, options),
+  };
+  const restingAt = oncePerStep((scene, step) => lastSentence(scene, step, trace, entry, options));
+  let quick: QuickRun | undefined;
+  return {
+    everyStep,
+    restingAt,
+    quick: () => (quick ??= keySentences({ everyStep, restingAt }, trace, entry, options)),
+  };
+}
+
+/** What a user reads who steps through the run. */
+function everySentence(trace: AnyTrace, { story }: ProtocolEntry, options: NarrationOptions): Telling {
+  // `tell` runs the first five passes after each step, in its `addScene` and `addWaiting`:
+  // 1. speak: many of the protocol's claims are true at once, and the headline has room for one.
+  // 2. choiceClaim: in a run by hand, the protocol would tell the user's choice as a fault of the network.
+  // 3. withTimeoutCause: the protocol knows that a timer has fired, but not why. Failed rounds also repeat their sentences.
+  // 4. withoutRepeated: one click can be several acts, which would each get the same sentence.
+  // 5. tellWaiting: a run that rests while somebody is stuck must say so, although no step makes that news.
+  const told = tell(trace, story);
+  // 6. The author of a scenario knows its point better than the protocol does.
+  const noted = withNotes(told, notesToSay(trace, options));
+  // 7. "You deliver the vote" is false where that author has made the choice.
+  return withoutHandling(noted, options.sharedUntil);
+}
+
+/** What a user reads while the run plays at the quick pace. */
+function keySentences(
+  narration: Omit<Narration, 'quick'>,
+  trace: AnyTrace,
+  entry: ProtocolEntry,
+  options: NarrationOptions,
+): QuickRun {
+  const { telling, opening } = narration.everyStep;
+  // 8. There is no time to read every sentence, so one line stands for the routine steps after it.
+  const keys = keyScenes(slice(telling.scenes), keySentencesOf(entry.story, trace.setup));
+  // 9. A still first picture looks broken, so the first sentence of a tab stays while the first messages fly.
+  const opened = options.isTabRun ? tabOpening(keys, opening, trace, options.sharedUntil) : null;
+  // 10. A newcomer must be asked to act, or they only watch.
+  const invited = opened === null ? keys : withInvitation(opened, trace, entry, options);
+  const paced = quickRunWith(narration, trace, options, opened !== null);
+  // 11. The fault of a crash point must say how far the request has got. Users try several points, so the election is shortened.
+  return paced(options.point === null ? invited : pointStory(invited, options.point, { trace, telling }, paced));
+}
+
+/** What stays on the page when the story is over. */
+function lastSentence(
+  scene: Scene,
+  step: StepIndex,
+  trace: AnyTrace,
+  entry: ProtocolEntry,
+  { hasActed, chosenRequest: chosen, language }: NarrationOptions,
+): Scene {
+  if (!hasActed || step < 0) return scene;
+  // 12. The newest claim is often a detail. After an act, the user wants to know how the cluster stands, and what their request came to.
+  const claim = lastClaim({ past: runUpTo(trace, step), entry, told: scene.claim, chosen }, createTranslator(language));
+  return claim === scene.claim ? scene : { ...scene, claim, writtenBy: 'lastClaim' };
+}
+
+function oncePerStep(compute: Narration['restingAt']): Narration['restingAt'] {
+  const resultsOf = oncePer((_: Scene) => new Map<StepIndex, Scene>());
+  return (scene, step) => {
+    const result = resultsOf(scene).get(step) ?? compute(scene, step);
+    resultsOf(scene).set(step, result);
+    return result;
+  };
+}
