@@ -1,6 +1,6 @@
 import { leaderName, openPage, server, showView, toEnd } from './ensemble-page';
 import { upright } from './phones';
-import { expect, test } from './test';
+import { expect, newDevice, test } from './test';
 
 test('the user kills, writes, splits and restores on a laptop, a phone and a projector', async ({ page, browser }) => {
   const [kill, write, split, restore] = ['kill', 'write', 'split', 'restore'].map((id) =>
@@ -59,7 +59,7 @@ test('the user kills, writes, splits and restores on a laptop, a phone and a pro
   await expect(cut).toHaveCSS('opacity', '0');
   await expect(scissorsTip).toHaveCount(0);
 
-  const phone = await browser.newPage(upright);
+  const phone = await newDevice(browser, upright);
   await openPage(phone);
   await showView(phone, 'logs');
   const [first, last] = [phone.getByTestId('act-kill'), phone.getByTestId('act-restore')];

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { expect, type Locator, type Page, type test } from '@playwright/test';
+import { expect, type Locator, type Page, type test, type ViewportSize } from '@playwright/test';
 
 /** With `test.use`, the Workbench is open from the start. Without it, the page loads faster. */
 export const inWorkbench: Parameters<typeof test.use>[0] = {
@@ -27,6 +27,19 @@ export async function openPage(
   if (language === 'en') return;
   await pressInHeader(page, `language-${language}`);
   await expect(page.locator('html')).toHaveAttribute('lang', language);
+}
+
+/** Opens a scenario by its link, paused. This costs less than `pick`, which loads the search. */
+export async function openScenario(page: Page, scenario: string): Promise<void> {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto(`/#scenario=${scenario}`);
+  await page.waitForFunction(() => location.hash === '' && document.documentElement.hasAttribute('data-kept'));
+}
+
+/** Resizes the window, and waits until the page has measured and drawn itself again. */
+export async function resize(page: Page, viewport: ViewportSize): Promise<void> {
+  await page.setViewportSize(viewport);
+  await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))));
 }
 
 /** Presses a control of the header, in its row or in one of its menus. */

@@ -7,7 +7,7 @@ import { templatePath } from '../src/engine/sharing/one-file/template-path';
 import { samplePdf } from '../src/features/course/ui/pdf/pdf-fixture';
 import { leaders, pressInHeader } from './ensemble-page';
 import { givenLecture } from './given-lecture';
-import { expect, test } from './test';
+import { expect, newDevice, test } from './test';
 
 const patiently = { timeout: 60_000 };
 const slides = samplePdf({ pages: 3 });
@@ -39,8 +39,7 @@ async function atHome(page, browser) {
   const download = await downloadOf(page, 'share-file');
   const path = test.info().outputPath(download.suggestedFilename());
   await download.saveAs(path);
-  const student = await browser.newPage({ offline: true });
-  await student.addInitScript('window.requestIdleCallback = () => 0');
+  const student = await newDevice(browser, { offline: true });
   await student.goto(pathToFileURL(path).href);
   return student;
 }

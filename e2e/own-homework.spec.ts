@@ -4,7 +4,7 @@ import { moodleZipOf } from '../test/study/moodle-zip';
 import { violationsIn } from './accessibility';
 import { pressInHeader, server, toEnd } from './ensemble-page';
 import { tapInSight, upright } from './phones';
-import { expect, type Page, test } from './test';
+import { expect, newDevice, type Page, test } from './test';
 
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
 
@@ -73,7 +73,7 @@ test('two students do the votes of a lecture offline, and a later edit changes n
   await expect(page.getByTestId('study-printed').locator('> ol')).toContainText(/\(B\) It waits.*A Yes binds P1/);
   await expect(page.locator('.lesson-printed')).not.toContainText(/blocked|binds|promise/);
 
-  const phone = await browser.newPage({ ...upright, offline: true, reducedMotion: 'reduce' });
+  const phone = await newDevice(browser, { ...upright, offline: true, reducedMotion: 'reduce' });
   const [task, options] = [phone.getByTestId('homework-stop'), phone.getByTestId('study-option')];
   await phone.goto(pathToFileURL(path).href);
   await begin(phone, 'Ann Lee');

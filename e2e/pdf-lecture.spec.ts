@@ -1,5 +1,5 @@
 import { samplePdf } from '../src/features/course/ui/pdf/pdf-fixture';
-import { expect, type Page, test } from './test';
+import { expect, newDevice, type Page, test } from './test';
 
 const slowly = expect.configure({ timeout: 60_000 });
 
@@ -48,7 +48,7 @@ test('a lecturer drops a PDF, puts stops between its pages, replaces it, and sen
   await expect(page.getByTestId('lecture-comments')).toHaveValue('Speak up');
 
   await page.getByTestId('lecture-link').click();
-  const other = await browser.newPage({ serviceWorkers: 'block' });
+  const other = await newDevice(browser, { serviceWorkers: 'block' });
   await other.goto(await page.getByTestId('share-link').inputValue());
   await slowly(other.getByTestId('pdf-page')).toHaveAttribute('data-state', 'missing');
   const choose = (buffer: Buffer): Promise<void> =>

@@ -1,4 +1,4 @@
-import { type BrowserContextOptions, test as base } from '@playwright/test';
+import { type Browser, type BrowserContextOptions, test as base, type Page } from '@playwright/test';
 import { type ContextPool, createContextPool, neverIdle, oneProcessPerContext } from './context-pool';
 
 export { expect, type FrameLocator, type Locator, type Page, type Route } from '@playwright/test';
@@ -47,3 +47,10 @@ export const test = base.extend<Options, { contextPool: ContextPool }>({
     await contextPool.release(key, pooled);
   },
 });
+
+/** A page on another device, which shares no storage with that of the test. It does not preload either. */
+export async function newDevice(browser: Browser, options: BrowserContextOptions = {}): Promise<Page> {
+  const page = await browser.newPage(options);
+  await page.addInitScript(neverIdle);
+  return page;
+}
