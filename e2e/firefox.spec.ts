@@ -30,13 +30,26 @@ const preferences = {
   'layout.frame_rate': 5,
 };
 
+// The start of Firefox costs more than some tests. So they share one browser, in which each has its own storage.
+test.describe.configure({ mode: 'default' });
+
+let send: Awaited<ReturnType<typeof connect>>;
+let userContext = '';
 let quit = async (): Promise<void> => undefined;
+
+test.beforeAll(async () => {
+  if (firefox !== '') send = await connect(await startFirefox(test.info().outputPath('profile')));
+});
+test.afterEach(async () => {
+  // After a failure, the browser may not answer, and Playwright starts a new worker anyway.
+  if (test.info().status === 'passed') await send('browser.removeUserContext', { userContext });
+});
 // Playwright runs this also after a timeout, when it abandons the test.
-test.afterEach(() => quit());
+test.afterAll(() => quit());
 
 test('in Firefox, the leader crashes and another one leads in a newer epoch', async ({ baseURL }, info) => {
   info.skip(firefox === '', 'Firefox is not installed');
-  const { click, until } = await openPage(await startFirefox(info.outputPath('profile')), baseURL);
+  const { click, until } = await openPage(baseURL);
 
   const said = `document.querySelector('[data-testid=claim]')?.textContent`;
   /** Watches the run play to its next sentence. The rest would take a minute, so it then clicks through the sentences. */
@@ -59,19 +72,19 @@ test('in Firefox, the leader crashes and another one leads in a newer epoch', as
 test('in Firefox, each worker gives the right result', async ({ baseURL }, info) => {
   info.skip(firefox === '', 'Firefox is not installed');
   test.slow();
-  await askEachWorker(await openPage(await startFirefox(info.outputPath('profile')), `${baseURL}#history`));
+  await askEachWorker(await openPage(`${baseURL}#history`));
 });
 
 test('in Firefox, experiments have the same dots as in Node', async ({ baseURL }, info) => {
   info.skip(firefox === '', 'Firefox is not installed');
-  await expectSameDots(await openPage(await startFirefox(info.outputPath('profile')), `${baseURL}#course`));
+  await expectSameDots(await openPage(`${baseURL}#course`));
 });
 
 test('in Firefox, one HTML file shows its PDF and runs each worker', async () => {
   const info = test.info();
   info.skip(firefox === '', 'Firefox is not installed');
   test.slow();
-  await tryWholeFile(await openPage(await startFirefox(info.outputPath('profile')), onDisk(pdfLecture())));
+  await tryWholeFile(await openPage(onDisk(pdfLecture())));
 });
 
 test('in Firefox, a heading of a printed report stays with its text', async () => {
@@ -86,7 +99,7 @@ test('in Firefox, a heading of a printed report stays with its text', async () =
   ];
   const file = info.outputPath('report.html');
   writeFileSync(file, [...htmlFile(Array(15).fill(blocks).flat(), 'Report', 'en')].join(''));
-  const { until, print } = await openPage(await startFirefox(info.outputPath('profile')), pathToFileURL(file).href);
+  const { until, print } = await openPage(pathToFileURL(file).href);
   // Each opening begins a sheet, and pushes the rest a little further over its foot.
   await until(
     `[...document.querySelectorAll('p:not([class])')].map(({ style }, i) => style.cssText = 'break-before: page; height: ' + (720 + 18 * i) + 'px')`,
@@ -126,19 +139,25 @@ function addressIn(output: Readable): Promise<string> {
   });
 }
 
-/** Opens the page through WebDriver BiDi, which every Firefox speaks. Playwright needs a Firefox of its own. */
-async function openPage(address: string, url: string | undefined) {
+/** Returns a function that sends a command of WebDriver BiDi, which every Firefox speaks. Playwright needs a Firefox of its own. */
+async function connect(address: string) {
   const socket = new WebSocket(`${address}/session`);
   await once(socket, 'open');
-  const send = async (method: string, params: object) => {
+  const call = async (method: string, params: object) => {
     socket.send(JSON.stringify({ id: 1, method, params }));
     const [answer] = await once(socket, 'message');
     const { type, result, message } = JSON.parse(String(answer));
     expect(type, `${method}: ${message}`).toBe('success');
     return result;
   };
-  await send('session.new', { capabilities: {} });
-  const { context } = await send('browsingContext.create', { type: 'tab' });
+  await call('session.new', { capabilities: {} });
+  return call;
+}
+
+/** Opens a tab with empty storage. */
+async function openPage(url: string | undefined) {
+  ({ userContext } = await send('browser.createUserContext', {}));
+  const { context } = await send('browsingContext.create', { type: 'tab', userContext });
   await send('browsingContext.navigate', { context, url, wait: 'complete' });
 
   /** Evaluates the expression before each frame until it is true. */
