@@ -1,3 +1,4 @@
+import { untilOpened } from '../scripts/release/page';
 import { showView } from './ensemble-page';
 import { expect, type Locator, test } from './test';
 
@@ -30,18 +31,23 @@ const smallTextsIn = (view: Locator): Promise<readonly string[]> =>
     }),
   );
 
-for (const [scenario, views] of Object.entries(runs))
-  test(`each view of ${scenario} has text of 24 pixels when it fills the screen`, async ({ page }) => {
-    await page.emulateMedia({ reducedMotion: 'reduce' });
-    await page.goto(`/#scenario=${scenario}&step=1&view=states&full=1`);
-    await expect(page.getByTestId('states')).toBeVisible();
-    await page.keyboard.press('End');
-    for (const name of views) {
-      await showView(page, name);
-      await expect(page.getByTestId(name === 'time' ? 'story-time' : name)).toBeVisible();
-      expect.soft(await smallTextsIn(page.locator('.band-view')), name).toEqual([]);
-    }
-  });
+test('each view has text of 24 pixels when it fills the screen', async ({ page }) => {
+  test.slow();
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  for (const [scenario, views] of Object.entries(runs))
+    await test.step(scenario, async () => {
+      await page.goto(`/#scenario=${scenario}&step=1&view=states&full=1`);
+      // The run before it is in another view, so it cannot pass for this one.
+      await expect(page.getByTestId('states')).toBeVisible();
+      await untilOpened(page);
+      await page.keyboard.press('End');
+      for (const name of views) {
+        await showView(page, name);
+        await expect(page.getByTestId(name === 'time' ? 'story-time' : name)).toBeVisible();
+        expect.soft(await smallTextsIn(page.locator('.band-view')), `${scenario}, ${name}`).toEqual([]);
+      }
+    });
+});
 
 for (const scenario of ['main-job', 'session-stale-read'])
   test(`Messages of ${scenario} fills a laptop with more rows, and a projector with text of 24 pixels`, async ({
