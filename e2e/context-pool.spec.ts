@@ -26,13 +26,15 @@ test('the next test gets that context without any of them', async ({ page, conte
 test.describe('with a stored state', () => {
   test.use(inWorkbench);
 
-  for (const turn of ['first', 'second'])
-    test(`the ${turn} test finds only that state, and removes it`, async ({ page, context }) => {
-      expect(context === used).toBe(turn === 'second');
-      used = context;
-      expect((await readStorage(page)).localStorage).toEqual({ 'ensemble.workbench': 'on' });
-      await page.evaluate('localStorage.clear()');
-    });
+  test('a context gets that state back', async ({ contextPool }) => {
+    const pooled = await contextPool.acquire('with a stored state');
+    const page = await pooled.context.newPage();
+    await openBlank(page);
+    await page.evaluate('localStorage.clear()');
+    expect(await pooled.reset()).toBe(true);
+    expect((await readStorage(await pooled.context.newPage())).localStorage).toEqual({ 'ensemble.workbench': 'on' });
+    await pooled.context.close();
+  });
 });
 
 const lastingChanges = {
@@ -42,18 +44,19 @@ const lastingChanges = {
   'visits another origin': (page) => page.goto(page.url().replace('127.0.0.1', 'localhost')),
 };
 
-async function expectNewContext(page) {
-  expect(page.context() === used).toBe(false);
-  used = page.context();
-  await openBlank(page);
-  expect(await page.evaluate('Date.now()')).toBeGreaterThan(0);
-  expect(await page.evaluate('String(WebSocket)')).toContain('[native code]');
-}
-
-for (const [change, make] of Object.entries(lastingChanges))
-  test(`the next test gets another context, and ${change}`, async ({ page }) => {
-    await expectNewContext(page);
+test('no test gets a context with a lasting change', async ({ contextPool }) => {
+  const key = 'with a lasting change';
+  let pooled = await contextPool.acquire(key);
+  for (const [change, make] of Object.entries(lastingChanges)) {
+    const page = await pooled.context.newPage();
+    await openBlank(page);
+    expect(await page.evaluate('Date.now()')).toBeGreaterThan(0);
+    expect(await page.evaluate('String(WebSocket)')).toContain('[native code]');
     await make(page);
-  });
-
-test('the last test gets another context too', ({ page }) => expectNewContext(page));
+    await contextPool.release(key, pooled);
+    const next = await contextPool.acquire(key);
+    expect(next === pooled, `the test before it ${change}`).toBe(false);
+    pooled = next;
+  }
+  await pooled.context.close();
+});
