@@ -1,3 +1,4 @@
+import { resize } from './ensemble-page';
 import { sideways, upright } from './phones';
 import { expect, type Page, test } from './test';
 
@@ -45,47 +46,50 @@ test('figures move no text, are all printed, and open their run', async ({ page 
   }
 });
 
-for (const [way, phone] of Object.entries({ upright, sideways }))
-  test.describe(way, () => {
-    test.use(phone);
-
-    test('an exercise shows its figure with the key points, and not before', async ({ page }) => {
-      await page.goto('/#practise=all');
-      await page.getByTestId('question-who-leads').getByRole('button').first().click();
-      await page.getByTestId('study-skip').click();
-      await expect(page.getByTestId('study-points')).toBeVisible();
-      const figure = page.getByTestId('answer-figure');
-      await expect(figure).toHaveCount(0);
-      await page.getByTestId('study-points').click();
-      await expect(figure).toContainText('Another example.');
-      await figure.click();
-      await expect(page.getByTestId('study')).toHaveCount(0);
-      await page.goBack();
-      await expect(figure.locator('svg').first()).toBeVisible();
-    });
-  });
-
-test('in a low window, all key points fit below a tree of znodes', async ({ page }) => {
-  await page.setViewportSize({ width: 1366, height: 650 });
+test('an exercise shows its figure with the key points, and not before, upright and sideways', async ({ page }) => {
   await page.goto('/#practise=all');
-  await page.getByTestId('question-read-on-a-lagging-server').getByRole('button').first().click();
+  await page.getByTestId('question-who-leads').getByRole('button').first().click();
   await page.getByTestId('study-skip').click();
+  const figure = page.getByTestId('answer-figure');
+  for (const { viewport } of [upright, sideways]) {
+    await resize(page, viewport);
+    await expect(page.getByTestId('study-points')).toBeVisible();
+    await expect(figure).toHaveCount(0);
+  }
   await page.getByTestId('study-points').click();
-  await expect(page.locator('.study-explain label').nth(3)).toBeInViewport({ ratio: 0.99 });
-  await expect(page.locator('.study-explain label strong').first()).toBeVisible();
+  for (const { viewport } of [sideways, upright]) {
+    await resize(page, viewport);
+    await expect(figure).toContainText('Another example.');
+    await figure.click();
+    await expect(page.getByTestId('study')).toHaveCount(0);
+    await page.goBack();
+    await expect(figure.locator('svg').first()).toBeVisible();
+  }
 });
 
-test('on a laptop, the cards make room for the figure and keep their height', async ({ page }) => {
+test('the key points and their figure fit a low laptop', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
-  await page.goto('/#practise=all');
-  await page.getByTestId('question-two-phases-in-order').getByRole('button').first().click();
-  await page.getByTestId('study-skip').click();
-  await expect(page.getByTestId('study-points')).toBeVisible();
-  const card = page.locator('.study-stage .card').last();
-  const { height } = await card.boundingBox();
-  await page.getByTestId('study-points').click();
-  const figure = await page.locator('.answer-figure').boundingBox();
-  const beside = await card.boundingBox();
-  expect(beside.x + beside.width).toBeLessThan(figure.x);
-  expect(beside.height).toBeGreaterThan(0.8 * height);
+
+  await test.step('all key points fit below a tree of znodes', async () => {
+    await page.goto('/#practise=all');
+    await page.getByTestId('question-read-on-a-lagging-server').getByRole('button').first().click();
+    await page.getByTestId('study-skip').click();
+    await page.getByTestId('study-points').click();
+    await expect(page.locator('.study-explain label').nth(3)).toBeInViewport({ ratio: 0.99 });
+    await expect(page.locator('.study-explain label strong').first()).toBeVisible();
+  });
+
+  await test.step('the cards make room for the figure and keep their height', async () => {
+    await page.goto('/#practise=all');
+    await page.getByTestId('question-two-phases-in-order').getByRole('button').first().click();
+    await page.getByTestId('study-skip').click();
+    await expect(page.getByTestId('study-points')).toBeVisible();
+    const card = page.locator('.study-stage .card').last();
+    const { height } = await card.boundingBox();
+    await page.getByTestId('study-points').click();
+    const figure = await page.locator('.answer-figure').boundingBox();
+    const beside = await card.boundingBox();
+    expect(beside.x + beside.width).toBeLessThan(figure.x);
+    expect(beside.height).toBeGreaterThan(0.8 * height);
+  });
 });

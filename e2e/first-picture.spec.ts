@@ -1,3 +1,4 @@
+import { resize } from './ensemble-page';
 import { upright } from './phones';
 import { expect, type Page, test } from './test';
 
@@ -113,52 +114,37 @@ test('the page replaces its first picture without moving any text', async ({ bro
   }
 });
 
-test('on phones of any size, the first picture has Kill where the page will have it', async ({ page }) => {
-  const places = async () => {
+test('on phones and low laptops, the first picture has Kill where the page will have it', async ({ page }) => {
+  const boxesOf = async (selector, sizes) => {
     const boxes = [];
-    for (const [width, height] of [
-      [360, 600],
-      [393, 727],
-      [412, 839],
-    ]) {
-      await page.setViewportSize({ width, height });
-      await page.evaluate(() => new Promise(requestAnimationFrame));
-      boxes.push(await page.locator('.act-buttons:visible').boundingBox());
+    for (const [width, height] of sizes) {
+      await resize(page, { width, height });
+      boxes.push(await page.locator(selector).boundingBox());
     }
     return boxes;
   };
+  const places = async () => ({
+    phones: await boxesOf('.act-buttons:visible', [
+      [360, 600],
+      [393, 727],
+      [412, 839],
+    ]),
+    laptops: (
+      await boxesOf('.act-kill:visible', [
+        [1536, 730],
+        [1366, 650],
+        [1280, 720],
+        [1280, 800],
+      ])
+    ).flatMap(({ x, y }) => [x, y]),
+  });
   await openWithoutLife(page);
   await expect(claim(page)).toHaveCount(1);
-  const before = await places();
+  const { phones, laptops } = await places();
   await page.unrouteAll();
   await page.goto('/');
   await expect(page.getByTestId('claim')).toBeVisible();
-  expect(await places()).toEqual(before);
-});
-
-test('on low laptops, the first picture has Kill where the page will have it', async ({ page }) => {
-  const places = async () => {
-    const edges = [];
-    for (const [width, height] of [
-      [1536, 730],
-      [1366, 650],
-      [1280, 720],
-      [1280, 800],
-    ]) {
-      await page.setViewportSize({ width, height });
-      await page.evaluate(() => new Promise(requestAnimationFrame));
-      const { x, y } = (await page.locator('.act-kill:visible').boundingBox()) ?? { x: Number.NaN, y: Number.NaN };
-      edges.push(x, y);
-    }
-    return edges;
-  };
-  await openWithoutLife(page);
-  await expect(claim(page)).toHaveCount(1);
-  const before = await places();
-  await page.unrouteAll();
-  await page.goto('/');
-  await expect(page.getByTestId('claim')).toBeVisible();
-  expect(await places()).toEqual(before.map((edge) => expect.closeTo(edge, -1)));
+  expect(await places()).toEqual({ phones, laptops: laptops.map((edge) => expect.closeTo(edge, -1)) });
 });
 
 test('a click on the first picture opens the search once the page lives', async ({ page }) => {

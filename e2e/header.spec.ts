@@ -1,5 +1,5 @@
 import { violationsIn } from './accessibility';
-import { claim, openPage, pressInHeader, server, toEnd } from './ensemble-page';
+import { claim, openPage, pressInHeader, resize, server, toEnd } from './ensemble-page';
 import { leastSideways, leastUpright, tablet, tallPhone, tapInSight, upright } from './phones';
 import { expect, type Locator, test } from './test';
 
@@ -50,36 +50,45 @@ test.describe('on a phone', () => {
 
 const wideRow = ['runs', 'cluster', 'course', 'study', 'teach', 'picker', 'export', 'menu'];
 
-for (const [device, ids] of [
-  [leastUpright, ['runs', 'course', 'study', 'picker', 'menu']],
-  [tallPhone, ['runs', 'picker', 'menu']],
-  [leastSideways, wideRow],
-  [tablet, wideRow],
-  [{ viewport: { width: 1024, height: 768 } }, wideRow],
-])
-  test.describe(`at ${device.viewport.width}x${device.viewport.height}`, () => {
-    test.use(device);
+async function expectOneRow(page, device, ids) {
+  await resize(page, device.viewport);
+  for (const language of ['zh-CN', 'en']) {
+    await pressInHeader(page, `language-${language}`);
+    await expect(page.locator('html')).toHaveAttribute('lang', language);
+    const [row] = await edgesOf(page.locator('.header-main'));
+    let end = 0;
+    for (const id of ids) {
+      const [{ left, right, bottom, width, height }] = await edgesOf(page.getByTestId(`open-${id}`));
+      expect(left, id).toBeGreaterThan(end - 1);
+      expect(bottom, id).toBeLessThanOrEqual(row.bottom);
+      expect(Math.min(width, height), id).toBeGreaterThanOrEqual(device.hasTouch ? 40 : 24);
+      end = right;
+    }
+    expect(end).toBeLessThanOrEqual(device.viewport.width);
+    const links = await edgesOf(page.locator('.header-sections a:visible'));
+    expect(links.filter(({ top }) => top > row.bottom)).toHaveLength(device === tallPhone ? 5 : 0);
+  }
+}
 
-    test('the header is one row in both languages', async ({ page }) => {
-      await openPage(page);
-      for (const language of ['zh-CN', 'en']) {
-        await pressInHeader(page, `language-${language}`);
-        await expect(page.locator('html')).toHaveAttribute('lang', language);
-        const [row] = await edgesOf(page.locator('.header-main'));
-        let end = 0;
-        for (const id of ids) {
-          const [{ left, right, bottom, width, height }] = await edgesOf(page.getByTestId(`open-${id}`));
-          expect(left, id).toBeGreaterThan(end - 1);
-          expect(bottom, id).toBeLessThanOrEqual(row.bottom);
-          expect(Math.min(width, height), id).toBeGreaterThanOrEqual(device.hasTouch ? 40 : 24);
-          end = right;
-        }
-        expect(end).toBeLessThanOrEqual(device.viewport.width);
-        const links = await edgesOf(page.locator('.header-sections a:visible'));
-        expect(links.filter(({ top }) => top > row.bottom)).toHaveLength(device === tallPhone ? 5 : 0);
-      }
-    });
+test('on a small laptop, the header is one row in both languages', async ({ page }) => {
+  await openPage(page);
+  await expectOneRow(page, { viewport: { width: 1024, height: 768 } }, wideRow);
+});
+
+test.describe('on a touch screen', () => {
+  test.use(upright);
+
+  test('the header is one row at each size, in both languages', async ({ page }) => {
+    await openPage(page);
+    for (const [device, ids] of [
+      [leastUpright, ['runs', 'course', 'study', 'picker', 'menu']],
+      [tallPhone, ['runs', 'picker', 'menu']],
+      [leastSideways, wideRow],
+      [tablet, wideRow],
+    ])
+      await test.step(JSON.stringify(device.viewport), () => expectOneRow(page, device, ids));
   });
+});
 
 test('the keyboard reaches the entries of each menu', async ({ page }) => {
   await openPage(page);

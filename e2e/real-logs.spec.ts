@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { violationsIn } from './accessibility';
+import { resize } from './ensemble-page';
 import { sideways, upright } from './phones';
 import { expect, type Page, test } from './test';
 
@@ -57,13 +58,6 @@ test('dropped logs get a diagnosis, a history and a run, and their text stays in
   );
 });
 
-test('a fatal line is quoted as text, without a click', async ({ page }) => {
-  await openReady(page);
-  await drop(page, { 'a.txt': '2026-01-01 10:00:00.000000 C | etcdmain: cannot open <b>wal</b>' });
-  await expect(page.getByTestId('diagnosis').locator('h1')).toHaveText('These logs show a fatal error.');
-  await expect(page.getByTestId('alarms').locator('pre')).toHaveText('cannot open <b>wal</b>');
-});
-
 test('pasted lines get a diagnosis that leads to its lesson and back', async ({ page }) => {
   await openReady(page);
   await page.evaluate((text) => {
@@ -78,7 +72,9 @@ test('pasted lines get a diagnosis that leads to its lesson and back', async ({ 
   await expect(page.locator('[data-kind=slow-disk]')).toBeVisible();
 });
 
-test('a refused client leads to the run that shows it, and back', async ({ page }) => {
+test('one line gets a diagnosis: a refused client leads to its run and back, and a fatal line is quoted', async ({
+  page,
+}) => {
   await openReady(page);
   await drop(page, {
     'a.log': 'Refusing session request for client /192.0.2.9:4100 as it has seen zxid 0x9 our last zxid is 0x4',
@@ -87,6 +83,10 @@ test('a refused client leads to the run that shows it, and back', async ({ page 
   await expect(page).toHaveTitle(/Can a client see older data/);
   await page.getByRole('button', { name: 'Back to the real logs' }).click();
   await expect(page.getByTestId('diagnosis').locator('h1')).toHaveText('This server has less than a client has seen.');
+
+  await drop(page, { 'a.txt': '2026-01-01 10:00:00.000000 C | etcdmain: cannot open <b>wal</b>' });
+  await expect(page.getByTestId('diagnosis').locator('h1')).toHaveText('These logs show a fatal error.');
+  await expect(page.getByTestId('alarms').locator('pre')).toHaveText('cannot open <b>wal</b>');
 });
 
 test('Check leads to the logs, where the user can cancel, hears of a wrong file, and chooses a packed one', async ({
@@ -122,13 +122,14 @@ test('the lesson about a dead leader ends with recorded logs', async ({ page }) 
   await expect(offer).toBeAttached();
 });
 
-for (const [way, phone] of Object.entries({ upright, sideways }))
-  test.describe(way, () => {
-    test.use(phone);
+test.describe('on a phone', () => {
+  test.use(upright);
 
-    test('the buttons of the history fit on a phone', async ({ page }) => {
-      await open(page, '/#logs');
-      await page.getByRole('button', { name: 'Show an example' }).click();
+  test('the buttons of the history fit, upright and sideways', async ({ page }) => {
+    await open(page, '/#logs');
+    await page.getByRole('button', { name: 'Show an example' }).click();
+    for (const { viewport } of [upright, sideways]) {
+      await resize(page, viewport);
       for (const name of ['Previous sentence', 'Continue in the simulator']) {
         const button = page.getByTestId('history').getByRole('button', { name });
         await button.evaluate((element) => element.scrollIntoView({ block: 'center', inline: 'nearest' }));
@@ -136,5 +137,6 @@ for (const [way, phone] of Object.entries({ upright, sideways }))
         const [own, sentence] = await Promise.all([button, page.getByTestId('real-now')].map((it) => it.boundingBox()));
         expect(own.y).toBeLessThan(sentence.y);
       }
-    });
+    }
   });
+});

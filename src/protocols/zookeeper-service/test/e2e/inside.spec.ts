@@ -1,4 +1,4 @@
-import { server, stage, toEnd } from '../../../../../e2e/ensemble-page';
+import { resize, server, stage, toEnd } from '../../../../../e2e/ensemble-page';
 import { leastSideways, leastUpright, tapInSight, upright } from '../../../../../e2e/phones';
 import { expect, test } from '../../../../../e2e/test';
 
@@ -82,18 +82,25 @@ test.describe('on a phone', () => {
 
 const lesson = '/#lesson=electing-a-leader&stop=ballot-boxes';
 
-for (const { name, link, width, height, least, isPresented } of [
-  { name: 'Play on a low laptop', link: counted, width: 1366, height: 650, least: 13 },
-  { name: 'a lesson on a low laptop', link: lesson, width: 1366, height: 650, least: 13 },
-  { name: 'a lesson on a phone', link: lesson, ...upright.viewport, least: 13 },
-  { name: 'Play on a phone held sideways', link: counted, ...leastSideways.viewport, least: 12 },
-  { name: 'a presented run', link: counted, width: 1280, height: 720, least: 15, isPresented: true },
-])
-  test(`the text of a sheet has ${least} px in ${name}`, async ({ page }) => {
-    await page.setViewportSize({ width, height });
-    await page.goto(link);
-    if (isPresented) await page.getByRole('button', { name: 'Present', exact: true }).click();
-    const label = page.getByTestId('inside').getByText('from S1', { exact: true });
-    const pixels = (text) => Number(text.getAttribute('font-size')) * text.getScreenCTM().a;
-    await expect.poll(() => label.evaluate(pixels)).toBeGreaterThanOrEqual(least);
-  });
+test('the text of a sheet is large enough on each screen', async ({ page }) => {
+  for (const { name, link, width, height, least, isPresented } of [
+    { name: 'Play on a low laptop', link: counted, width: 1366, height: 650, least: 13 },
+    { name: 'a lesson on a low laptop', link: lesson, width: 1366, height: 650, least: 13 },
+    { name: 'Play on a phone held sideways', link: counted, ...leastSideways.viewport, least: 12 },
+    { name: 'a lesson on a phone', link: lesson, ...upright.viewport, least: 13 },
+    { name: 'a presented run', link: counted, width: 1280, height: 720, least: 15, isPresented: true },
+  ])
+    await test.step(name, async () => {
+      await resize(page, { width, height });
+      await page.goto(link);
+      // Play and the lesson take turns, so the last sheet is gone.
+      await expect(page.getByTestId('lesson')).toHaveCount(link === lesson ? 1 : 0);
+      if (isPresented) {
+        await page.getByRole('button', { name: 'Present', exact: true }).click();
+        await expect(page.getByTestId('story')).toHaveAttribute('data-kind', 'projector');
+      }
+      const label = page.getByTestId('inside').getByText('from S1', { exact: true });
+      const pixels = (text) => Number(text.getAttribute('font-size')) * text.getScreenCTM().a;
+      await expect.poll(() => label.evaluate(pixels)).toBeGreaterThanOrEqual(least);
+    });
+});
