@@ -1,5 +1,5 @@
 import { violationsIn } from '../../../../../e2e/accessibility';
-import { whenIndexed } from '../../../../../e2e/ensemble-page';
+import { resize, whenIndexed } from '../../../../../e2e/ensemble-page';
 import { sideways, tallPhone, tapInSight, upright } from '../../../../../e2e/phones';
 import { expect, type Locator, type Page, test } from '../../../../../e2e/test';
 
@@ -51,7 +51,9 @@ test('the search leads to the comparison, and a field opens its run', async ({ p
   await expect(page.getByTestId('claim')).toHaveText('C tells only P1 and P2, and dies.');
 });
 
-test('Back returns from a run to the comparison, as the user left it', async ({ page }) => {
+test('Back and a button return from a run to the comparison as it was, and the search opens it anew', async ({
+  page,
+}) => {
   await page.keyboard.type('/2pc or 3pc');
   await page.getByTestId('find-overview-commit').click();
   await dialog(page).getByRole('tab', { name: 'P1 dies' }).click();
@@ -59,11 +61,7 @@ test('Back returns from a run to the comparison, as the user left it', async ({ 
   await expect(dialog(page)).toHaveCount(0);
   await page.goBack();
   await expect(dialog(page).getByRole('tab', { selected: true })).toHaveText('P1 dies');
-});
 
-test('a button returns from a run to the comparison, and the search opens it anew', async ({ page }) => {
-  await page.keyboard.type('/2pc or 3pc');
-  await page.getByTestId('find-overview-commit').click();
   await result(page, 'skeen').getByRole('combobox').selectOption('book');
   await result(page, 'book').getByRole('button', { name: 'Watch it' }).click();
   await expect(dialog(page)).toHaveCount(0);
@@ -77,29 +75,38 @@ test('a button returns from a run to the comparison, and the search opens it ane
   await expect(result(page, 'skeen')).toBeVisible();
 });
 
-const screens = ['en-US', 'zh-CN'].flatMap((locale) =>
-  [{ width: 1280, height: 720 }, { width: 1440, height: 900 }, tallPhone.viewport].map((size) => ({ locale, ...size })),
-);
-
-for (const { locale, width, height } of screens)
-  test.describe(`on a screen of ${width} by ${height}, in ${locale}`, () => {
-    test.use({ locale, viewport: { width, height } });
-
-    test('the comparison fits for every fault and variant, at the moments with the longest texts', async ({ page }) => {
+/** Opens the comparison anew at each size, so that it has none of the choices that were made at the last one. */
+async function atEachSize(page: Page, sizes, check: () => Promise<void>): Promise<void> {
+  for (const size of sizes)
+    await test.step(`${size.width}x${size.height}`, async () => {
+      await resize(page, size);
       await page.keyboard.press('/');
       await page.getByTestId('find-overview-commit').click();
-      for (const part of [result(page, 'alone'), result(page, 'skeen'), fields(page, 'skeen')])
-        await expect(part).toBeInViewport({ ratio: 1 });
-      const [first, second] = await dialog(page).getByRole('combobox').all();
-      for (const variants of [
-        ['alone', 'skeen'],
-        ['asking', 'book'],
-      ] as const) {
-        await first?.selectOption(variants[0]);
-        await second?.selectOption(variants[1]);
-        expect(await dialog(page).evaluate(tooLong)).toEqual([]);
-      }
+      await check();
+      await page.keyboard.press('Escape');
+      await expect(page.getByRole('dialog')).toHaveCount(0);
     });
+}
+
+for (const locale of ['en-US', 'zh-CN'])
+  test.describe(`in ${locale}`, () => {
+    test.use({ locale });
+    test.slow();
+
+    test('the comparison fits for every fault and variant, at the moments with the longest texts', ({ page }) =>
+      atEachSize(page, [{ width: 1280, height: 720 }, { width: 1440, height: 900 }, tallPhone.viewport], async () => {
+        for (const part of [result(page, 'alone'), result(page, 'skeen'), fields(page, 'skeen')])
+          await expect(part).toBeInViewport({ ratio: 1 });
+        const [first, second] = await dialog(page).getByRole('combobox').all();
+        for (const variants of [
+          ['alone', 'skeen'],
+          ['asking', 'book'],
+        ] as const) {
+          await first?.selectOption(variants[0]);
+          await second?.selectOption(variants[1]);
+          expect(await dialog(page).evaluate(tooLong)).toEqual([]);
+        }
+      }));
   });
 
 /** The headings with which the dialog is higher than the window. */
@@ -133,31 +140,25 @@ async function tooLong(cover: Element): Promise<readonly string[]> {
   return found;
 }
 
-for (const { viewport } of [upright, sideways])
-  test(`on a phone of height ${viewport.height}, the fields stay in their place when another one is chosen`, async ({
-    page,
-  }) => {
-    await page.setViewportSize(viewport);
-    await page.keyboard.press('/');
-    await page.getByTestId('find-overview-commit').click();
-    await expect(fields(page, 'skeen')).toBeInViewport({ ratio: 1 });
-    const [places, heights] = [new Set<number | undefined>(), new Set<number | undefined>()];
-    for (const field of await fields(page, 'skeen').getByRole('radio').all()) {
-      await field.check({ force: true });
-      places.add((await fields(page, 'skeen').boundingBox())?.y);
-      heights.add((await dialog(page).getByTestId('fault').boundingBox())?.height);
-    }
-    expect(heights.size).toBeGreaterThan(1);
-    expect(places.size).toBe(1);
-  });
+test.describe('on a phone', () => {
+  test.use(upright);
+  const sizes = [upright.viewport, sideways.viewport];
 
-for (const [way, phone] of Object.entries({ upright, sideways }))
-  test.describe(way, () => {
-    test.use(phone);
+  test('the fields stay in their place when another one is chosen', ({ page }) =>
+    atEachSize(page, sizes, async () => {
+      await expect(fields(page, 'skeen')).toBeInViewport({ ratio: 1 });
+      const [places, heights] = [new Set<number | undefined>(), new Set<number | undefined>()];
+      for (const field of await fields(page, 'skeen').getByRole('radio').all()) {
+        await field.check({ force: true });
+        places.add((await fields(page, 'skeen').boundingBox())?.y);
+        heights.add((await dialog(page).getByTestId('fault').boundingBox())?.height);
+      }
+      expect(heights.size).toBeGreaterThan(1);
+      expect(places.size).toBe(1);
+    }));
 
-    test('the comparison on a phone', async ({ page }) => {
-      await page.keyboard.press('/');
-      await page.getByTestId('find-overview-commit').click();
+  test('the comparison works with a thumb, and its parts have names', ({ page }) =>
+    atEachSize(page, sizes, async () => {
       await test.step('on a phone, two buttons that a thumb can hit go through the moments', async () => {
         for (const [name, claim] of [
           ['Later', 'to two of three'],
@@ -179,8 +180,8 @@ for (const [way, phone] of Object.entries({ upright, sideways }))
         await fields(page, 'alone').getByRole('radio', { name: 'C asks all three' }).check({ force: true });
         await expect(result(page, 'alone').locator('.is-abort > span:not(.visually-hidden)')).toHaveCount(3);
       });
-    });
-  });
+    }));
+});
 
 test('the notes of the speaker show both results', async ({ page }) => {
   await page.keyboard.press('s');
