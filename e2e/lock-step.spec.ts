@@ -1,6 +1,6 @@
 import { violationsIn } from './accessibility';
-import { openPage, pick } from './ensemble-page';
-import { openPair, processIn, run, timeIn } from './pair-page';
+import { openPage, openScenario } from './ensemble-page';
+import { openPair, processIn, putBeside, run, timeIn } from './pair-page';
 import { sideways, upright } from './phones';
 import { expect, test } from './test';
 
@@ -42,14 +42,14 @@ test('two branches of a run survive a reload and fit into a link', async ({ page
 });
 
 test('the dialog and both runs have no accessibility problem, and fit on a phone', async ({ page }) => {
-  await openPage(page);
-  await pick(page, 'rec-3-lost');
+  await openScenario(page, 'rec-3-lost');
   await page.keyboard.press('v');
   await expect(page.getByRole('radio', { name: 'made for this comparison' })).toBeChecked();
   expect(await violationsIn(page, { part: '[data-testid=dialog-beside]' })).toEqual([]);
   await page.keyboard.press('Escape');
   await expect(page.getByTestId('dialog-beside')).toHaveCount(0);
-  await openPair(page, 'rec-3-lost');
+
+  await putBeside(page);
   expect(await violationsIn(page, { part: '[data-testid=pair]' })).toEqual([]);
   await page.setViewportSize(upright.viewport);
   expect(await violationsIn(page, { part: '[data-testid=pair]' })).toEqual([]);
@@ -78,7 +78,6 @@ test('a speaker compares two runs, ends only the comparison, and compares a chan
   page,
 }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
-  await openPage(page);
   await openPair(page, 'rec-3-lost');
   await page.keyboard.press('s');
   await expect(page.getByTestId('presenter')).toBeVisible();
@@ -86,8 +85,23 @@ test('a speaker compares two runs, ends only the comparison, and compares a chan
     await expect(processIn(page, number, 'S2')).toBeInViewport({ ratio: 1 });
     await expect(run(page, number).getByRole('slider', { name: 'Time line' })).toBeInViewport({ ratio: 0.99 });
   }
+
+  await test.step('both runs have texts of at least 24 px', async () => {
+    await expect(page.getByTestId('pair')).toHaveAttribute('data-kind', 'projector');
+    await expect(run(page, 2)).toContainText('2 ZooKeeper');
+    const sizes = await page.locator('.pair-title, .story-claim, .card text, .time-name').evaluateAll((texts) =>
+      texts.map((text) => {
+        const scale = text instanceof SVGTextElement ? (text.getScreenCTM()?.a ?? 0) : 1;
+        return [text.textContent, Math.round(Number.parseFloat(getComputedStyle(text).fontSize) * scale)] as const;
+      }),
+    );
+    expect(sizes.length).toBeGreaterThan(40);
+    expect(sizes.filter(([, size]) => size < 24)).toEqual([]);
+  });
+
   await page.getByRole('button', { name: 'End the comparison' }).click();
   await expect(page.getByTestId('pair')).toHaveCount(0);
+  await expect(page.getByTestId('story')).toHaveAttribute('data-kind', 'projector');
   const compare = page.getByRole('button', { name: 'Compare with before' });
   await expect(compare).toHaveCount(0);
   await page.keyboard.press('k');
@@ -99,27 +113,6 @@ test('a speaker compares two runs, ends only the comparison, and compares a chan
   await expect(page.getByTestId('presenter')).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(page.getByTestId('presenter')).toHaveCount(0);
-});
-
-test('on a projector, both runs have texts of at least 24 px, and the speaker can end the comparison', async ({
-  page,
-}) => {
-  await page.setViewportSize({ width: 1280, height: 720 });
-  await openPage(page);
-  await openPair(page, 'rec-3-lost');
-  await page.keyboard.press('s');
-  await expect(page.getByTestId('pair')).toHaveAttribute('data-kind', 'projector');
-  await expect(run(page, 2)).toContainText('2 ZooKeeper');
-  const sizes = await page.locator('.pair-title, .story-claim, .card text, .time-name').evaluateAll((texts) =>
-    texts.map((text) => {
-      const scale = text instanceof SVGTextElement ? (text.getScreenCTM()?.a ?? 0) : 1;
-      return [text.textContent, Math.round(Number.parseFloat(getComputedStyle(text).fontSize) * scale)] as const;
-    }),
-  );
-  expect(sizes.length).toBeGreaterThan(40);
-  expect(sizes.filter(([, size]) => size < 24)).toEqual([]);
-  await page.getByTestId('end-pair').click();
-  await expect(page.getByTestId('story')).toHaveAttribute('data-kind', 'projector');
 });
 
 test('each label of the dialog has room while presenting', async ({ page }) => {

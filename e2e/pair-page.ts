@@ -1,5 +1,5 @@
 import { expect, type Locator, type Page } from '@playwright/test';
-import { pick } from './ensemble-page';
+import { openScenario } from './ensemble-page';
 
 export const run = (page: Page, number: 1 | 2): Locator => page.getByTestId(`run-${number}`);
 export const processIn = (page: Page, number: 1 | 2, name: string): Locator =>
@@ -10,7 +10,12 @@ export const timeIn = async (page: Page, number: 1 | 2): Promise<number> =>
 
 /** Opens a scenario, and next to it the one that its author chose for comparison. */
 export async function openPair(page: Page, scenario: string): Promise<void> {
-  await pick(page, scenario);
+  await openScenario(page, scenario);
+  await putBeside(page);
+}
+
+/** Opens that second run next to the present one. */
+export async function putBeside(page: Page): Promise<void> {
   await page.keyboard.press('v');
   await expect(page.getByRole('radio', { name: 'made for this comparison' })).toBeChecked();
   await page.keyboard.press('Enter');

@@ -2,7 +2,7 @@ import { copyFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { claim, openPage, pressInHeader, toEnd } from './ensemble-page';
 import { chooseSteps, openExport, saved } from './export-files';
-import { openPair } from './pair-page';
+
 import { sheetTexts } from './sheet-texts';
 import { expect, test } from './test';
 
@@ -117,12 +117,4 @@ test('a picture has the sentence that the page shows, and not that of the last s
   await expect(claim(page)).toContainText('term 2');
   await openExport(page);
   expect((await saved(page, 'svg')).text).toContain(`>${await claim(page).textContent()}<`);
-});
-
-test('the report of two runs sums up the second one', async ({ page }) => {
-  await openPage(page);
-  await openPair(page, 'rec-3-lost');
-  await page.keyboard.press('e');
-  const { text } = await saved(page, 'markdown');
-  expect(text).toContain('## For comparison\n\n**ZooKeeper: What if the leader dies after a proposal?**\n\n- ');
 });

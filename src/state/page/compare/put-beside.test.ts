@@ -4,9 +4,11 @@ import { entries } from '../../../cli/entries';
 import { shippedScenarios } from '../../../cli/shipped';
 import { instant, processId } from '../../../engine/kernel/ids';
 import { toArray } from '../../../engine/kernel/vector';
+import { besideOf } from '../../../engine/runs/opening';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { lastStep } from '../../../engine/runs/timeline';
 import { lengthOf, secondAt } from '../../../engine/story/reading';
+import { reportText } from '../../../features/share/ui/export/report-fixture';
 import { createPlayer } from '../../player/create-player';
 import { stillClock } from '../../player/player-fixture';
 import { sourceOf } from '../../player/source-fixture';
@@ -39,6 +41,15 @@ it('opens both runs at their results if the question compares them', () => {
   openWithPartner(page, scenario('raft-same-crash'), workshop);
   expect(pair().map(({ scenario }) => scenario.id)).toEqual(['raft-same-crash', 'zookeeper-same-crash']);
   for (const state of pair()) expect(state.step).toBe(lastStep(currentTrace(state)));
+});
+
+it('the report of two runs sums up the second one', async () => {
+  show('rec-3-lost');
+  const { first } = page.getState();
+  openBeside(page, besideOf(first.getState().scenario, workshop.registry), workshop);
+  expect(await reportText(first, 'markdown', {}, page)).toContain(
+    '## For comparison\n\n**ZooKeeper: What if the leader dies after a proposal?**\n\n- ',
+  );
 });
 
 it('plays two stories in the time that it takes to read both', () => {

@@ -1,6 +1,7 @@
 import { createTranslator } from '../../../../engine/i18n/translator';
 import { currentTrace } from '../../../../engine/runs/selectors';
 import { writeRun } from '../../../../engine/trace-formats/write-run';
+import type { PageStore } from '../../../../state/page/contract';
 import { createPage } from '../../../../state/page/create-page';
 import type { PlayerStore } from '../../../../state/player/contract';
 import { firstOwnAct, reportOptions } from './report-options';
@@ -11,10 +12,11 @@ export async function reportText(
   player: PlayerStore,
   format: 'markdown' | 'html' = 'markdown',
   parts: PartChoices = { steps: true },
+  page: PageStore = createPage(player),
 ): Promise<string> {
   const state = player.getState();
   const trace = currentTrace(state);
-  const shown = { state, where: createPage(player).getState().where, t: createTranslator(state.language) };
+  const shown = { state, where: page.getState().where, t: createTranslator(state.language) };
   const range = { from: firstOwnAct(state) ?? 0, to: trace.steps.length - 1 };
   const options = await reportOptions(shown, { title: null, parts, hasEveryStep: false }, range);
   return [...writeRun(format, trace, state.entry, options)].join('');
