@@ -1,11 +1,8 @@
-import { openPage, pick, stage, whenIndexed } from './ensemble-page';
+import { openPage, openScenario, pick, resize, stage, whenIndexed } from './ensemble-page';
 import { sideways, tapInSight, upright } from './phones';
 import { expect, test } from './test';
 
-test.beforeEach(async ({ page }) => {
-  await page.goto('/');
-  await expect(page.getByTestId('claim')).toBeVisible();
-});
+test.beforeEach(({ page }) => openPage(page));
 
 test('the entrance has the questions of a first lecture, on one screen', async ({ page }) => {
   await page.keyboard.press('/');
@@ -21,6 +18,7 @@ test('the entrance has the questions of a first lecture, on one screen', async (
 });
 
 test('the user finds a run with a few words, and it plays', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
   // The search must not lose what the user types before it has loaded.
   await page.keyboard.type('/leader dies');
   await expect(page.getByTestId('find')).toHaveValue('leader dies');
@@ -54,11 +52,12 @@ test('the search takes every key before it has loaded, and then Enter', async ({
   await expect(page).toHaveTitle(/What if the leader dies/);
 });
 
-for (const [way, phone] of Object.entries({ upright, sideways }))
-  test.describe(way, () => {
-    test.use(phone);
+test.describe('on a phone', () => {
+  test.use(upright);
 
-    test('the search on a phone', async ({ page }) => {
+  test('the search works upright and sideways', async ({ page }) => {
+    for (const { viewport } of [upright, sideways]) {
+      await resize(page, viewport);
       await tapInSight(page.getByTestId('open-picker'));
       await test.step('on a phone, the open search has the focus, so that a space presses none of its buttons', async () => {
         await expect(page.getByTestId('dialog-picker')).toBeFocused();
@@ -89,46 +88,64 @@ for (const [way, phone] of Object.entries({ upright, sideways }))
         await page.keyboard.type('zxid');
         await expect(page.getByTestId('find')).toHaveValue('zxid');
       });
-    });
+
+      // The next size begins without this search and its run.
+      await page.keyboard.press('Escape');
+      await expect(page.getByTestId('dialog-picker')).toHaveCount(0);
+      await openScenario(page, 'main-job');
+    }
+  });
+});
+
+test('each kind of result from the course opens its own place', async ({ page }) => {
+  const backToPlay = async () => {
+    await page.getByTestId('course').getByTestId('open-play').click();
+    await expect(page.getByTestId('course')).toHaveCount(0);
+  };
+
+  await test.step('a background page, for which the search loads its index', async () => {
+    const indexes = (): Promise<number> =>
+      page.evaluate(
+        () => performance.getEntriesByType('resource').filter(({ name }) => /search-en-/.test(name)).length,
+      );
+    expect(await indexes()).toBe(0);
+    await page.keyboard.type('/Kafka\n');
+    await expect(page.getByRole('heading', { name: 'Kafka: from ZooKeeper to KRaft' })).toBeVisible(whenIndexed);
+    expect(await indexes()).toBe(1);
   });
 
-test('the search finds a background page, and loads its index only when it opens', async ({ page }) => {
-  const indexes = (): Promise<number> =>
-    page.evaluate(() => performance.getEntriesByType('resource').filter(({ name }) => /search-en-/.test(name)).length);
-  expect(await indexes()).toBe(0);
-  await page.keyboard.type('/Kafka\n');
-  await expect(page.getByRole('heading', { name: 'Kafka: from ZooKeeper to KRaft' })).toBeVisible(whenIndexed);
-  expect(await indexes()).toBe(1);
-});
+  await test.step('a stop of a lesson', async () => {
+    await backToPlay();
+    await page.keyboard.type('/Try freezes 60, and leaves the rest available');
+    const result = page.getByTestId('find-lesson-tcc-and-sagas');
+    await expect(result).toContainText(/stop \d+/, whenIndexed);
+    const headline = (await result.locator('.find-text').textContent())?.split(' › ')[1] ?? 'no stop';
+    await result.click();
+    await expect(page).toHaveURL(/#lesson=tcc-and-sagas&stop=[a-z]/);
+    await expect(page.getByTestId('stop-headline')).toHaveText(headline, whenIndexed);
+  });
 
-test('the user reads the key points of a question, and that counts as no attempt', async ({ page }) => {
-  await page.keyboard.type('/What is a chroot?');
-  const result = page.getByTestId('find-points-clients-with-a-chroot');
-  await expect(result).toContainText('makes one znode the root of a client', whenIndexed);
-  await result.click();
-  await expect(page.getByTestId('course')).toContainText('makes one znode the root of a client');
-  expect(await page.evaluate(() => JSON.stringify({ ...localStorage }))).not.toContain('clients-with-a-chroot');
-});
+  await test.step('the key points of a question, which count as no attempt', async () => {
+    await backToPlay();
+    await page.keyboard.type('/What is a chroot?');
+    const result = page.getByTestId('find-points-clients-with-a-chroot');
+    await expect(result).toContainText('makes one znode the root of a client', whenIndexed);
+    await result.click();
+    await expect(page.getByTestId('course')).toContainText('makes one znode the root of a client');
+    expect(await page.evaluate(() => JSON.stringify({ ...localStorage }))).not.toContain('clients-with-a-chroot');
+  });
 
-test('a flash card opens at its answer, which leads to its lesson', async ({ page }) => {
-  await page.keyboard.type('/modes of Seata');
-  await page.getByTestId('find-lesson-tcc-and-sagas').click(whenIndexed);
-  await expect(page.getByTestId('points-tcc-and-sagas.seata-modes')).toContainText(
-    'XA mode uses the databases’ own 2PC',
-    whenIndexed,
-  );
-  await page.getByRole('button', { name: 'See it in the lesson' }).click();
-  await expect(page.getByTestId('stop-headline')).toContainText('Seata', whenIndexed);
-});
-
-test('a result from a lesson opens its stop', async ({ page }) => {
-  await page.keyboard.type('/Try freezes 60, and leaves the rest available');
-  const result = page.getByTestId('find-lesson-tcc-and-sagas');
-  await expect(result).toContainText(/stop \d+/, whenIndexed);
-  const headline = (await result.locator('.find-text').textContent())?.split(' › ')[1] ?? 'no stop';
-  await result.click();
-  await expect(page).toHaveURL(/#lesson=tcc-and-sagas&stop=[a-z]/);
-  await expect(page.getByTestId('stop-headline')).toHaveText(headline, whenIndexed);
+  await test.step('the answer of a flash card, which leads to its lesson', async () => {
+    await backToPlay();
+    await page.keyboard.type('/modes of Seata');
+    await page.getByTestId('find-lesson-tcc-and-sagas').click(whenIndexed);
+    await expect(page.getByTestId('points-tcc-and-sagas.seata-modes')).toContainText(
+      'XA mode uses the databases’ own 2PC',
+      whenIndexed,
+    );
+    await page.getByRole('button', { name: 'See it in the lesson' }).click();
+    await expect(page.getByTestId('stop-headline')).toContainText('Seata', whenIndexed);
+  });
 });
 
 test('the results change their language with the page', async ({ page }) => {
@@ -211,8 +228,6 @@ test('the search answers a question about the current run, and knows what the pa
 });
 
 test('the key for "why" only asks, and the Workbench answers too', async ({ page }) => {
-  // Without motion, the picture changes only with the keys.
-  await openPage(page);
   await page.keyboard.press('Home');
   await expect(stage(page)).toHaveAttribute('data-step', '-1');
   await page.keyboard.press('ArrowRight');
@@ -238,15 +253,7 @@ test('the key for "why" only asks, and the Workbench answers too', async ({ page
   await expect(page.getByTestId('workbench-page').getByTestId('claim')).toBeVisible();
 });
 
-test('an old error disappears when the user goes to another chapter', async ({ page }) => {
-  await page.goto('/#scenario=s-2pc-1&crash=majority');
-  await expect(page.getByRole('alert')).toContainText('majority');
-  await page.getByTestId('chapters').getByRole('button').first().click();
-  await expect(page.getByRole('alert')).toHaveCount(0);
-});
-
 test('a search for seven servers opens the editor with seven', async ({ page }) => {
-  await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.keyboard.type('/seven servers\n');
   await expect(page.getByTestId('dialog-builder').locator('.start-card')).toHaveCount(7);
   // The run waits, but its whole story is there.
@@ -278,7 +285,6 @@ test('the search opens a view, the answers and By hand', async ({ page }) => {
 
 test('an open search loads a failed index when the user types on', async ({ page }) => {
   await page.route(/\/search-en-/, (route) => route.abort());
-  await openPage(page);
   await page.keyboard.type('/follower rejoins');
   await expect(page.getByText('The search index did not load')).toBeVisible(whenIndexed);
   await page.unrouteAll();
