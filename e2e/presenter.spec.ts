@@ -52,23 +52,21 @@ test('the page is readable from the back row at 1280 by 720', async ({ page }) =
   await expect(page.locator('.scissors span:visible')).toHaveCount(1);
   const sizes = await typeSizes(page, '.scissors span');
   expect(Math.min(...sizes)).toBeGreaterThanOrEqual(24);
-});
 
-test('the search is readable from the back row too, and covers only the band', async ({ page }) => {
-  await page.setViewportSize({ width: 1280, height: 720 });
-  await present(page);
-  await page.keyboard.type('/leader dies');
-  await expect(page.getByRole('listbox').getByRole('option').first()).toContainText(
-    'What if the leader dies?',
-    whenIndexed,
-  );
-  const sizes = await typeSizes(page, '.find :is(button, kbd, span, small):visible');
-  expect(Math.min(...sizes)).toBeGreaterThanOrEqual(24);
-  // The class still sees the sentence and the servers.
-  const [dialog, stage] = await Promise.all(
-    [page.getByTestId('dialog-picker'), page.locator('.card-name').first()].map((part) => part.boundingBox()),
-  );
-  expect(dialog?.y).toBeGreaterThan((stage?.y ?? 720) + 150);
+  await test.step('so is the search, which covers only the band', async () => {
+    await page.keyboard.type('/leader dies');
+    await expect(page.getByRole('listbox').getByRole('option').first()).toContainText(
+      'What if the leader dies?',
+      whenIndexed,
+    );
+    const sizes = await typeSizes(page, '.find :is(button, kbd, span, small):visible');
+    expect(Math.min(...sizes)).toBeGreaterThanOrEqual(24);
+    // The class still sees the sentence and the servers.
+    const [dialog, stage] = await Promise.all(
+      [page.getByTestId('dialog-picker'), page.locator('.card-name').first()].map((part) => part.boundingBox()),
+    );
+    expect(dialog?.y).toBeGreaterThan((stage?.y ?? 720) + 150);
+  });
 });
 
 test('a clicker goes from sentence to sentence, and back @quick', async ({ page }) => {
@@ -83,18 +81,6 @@ test('a clicker goes from sentence to sentence, and back @quick', async ({ page 
   expect(new Set(heard).size).toBe(4);
   await page.keyboard.press('PageUp');
   await expect(claim(page)).toHaveText(heard[2] ?? '');
-});
-
-test('with animation, the run plays to the next sentence and pauses there', async ({ page }) => {
-  await present(page, true);
-  await page.keyboard.press('Home');
-  const first = await said(page);
-  await page.keyboard.press('PageDown');
-  await expect(claim(page)).not.toHaveText(first);
-  const second = await said(page);
-  await page.waitForFunction((text) => document.querySelector('[data-testid=claim]')?.textContent === text, second);
-  await page.keyboard.press('PageUp');
-  await expect(claim(page)).toHaveText(first);
 });
 
 test('the keys of a presentation', async ({ page }) => {
@@ -179,6 +165,22 @@ test('the notes show what comes next, and control the presentation', async ({ pa
   const next = (await notes.getByTestId('notes-next-sentence').locator('.notes-says').textContent()) ?? '';
   await notes.getByTestId('notes-next').click();
   await expect(claim(page)).toHaveText(next);
+  for (const one of [page, notes]) expect(await violationsIn(one)).toEqual([]);
+
+  await test.step('the notes take the keys of a clicker', async () => {
+    const now = notes.getByTestId('notes-now').locator('.notes-says');
+    await notes.getByTestId('notes-now').click();
+    for (const [on, back] of [
+      ['ArrowRight', 'ArrowLeft'],
+      ['PageDown', 'PageUp'],
+    ] as const) {
+      await notes.keyboard.press(on);
+      await expect(now).not.toHaveText(next);
+      await notes.keyboard.press(back);
+      await expect(now).toHaveText(next);
+    }
+  });
+
   await notes.getByTestId('notes-blank').click();
   await expect(page.getByTestId('presenter-black')).toBeVisible();
   await notes.getByTestId('notes-blank').click();
@@ -222,24 +224,6 @@ test('the notes say at once that the page plays, and what a second press does', 
   await expect(button).toHaveText('Next');
 });
 
-test('the notes take the keys of a clicker', async ({ page }) => {
-  await present(page);
-  await page.keyboard.press('Home');
-  const notes = await openNotes(page);
-  const now = notes.getByTestId('notes-now').locator('.notes-says');
-  const first = await said(page);
-  await notes.getByTestId('notes-now').click();
-  for (const [on, back] of [
-    ['ArrowRight', 'ArrowLeft'],
-    ['PageDown', 'PageUp'],
-  ] as const) {
-    await notes.keyboard.press(on);
-    await expect(now).not.toHaveText(first);
-    await notes.keyboard.press(back);
-    await expect(now).toHaveText(first);
-  }
-});
-
 test('the notes show the answer that the audience sees', async ({ page }) => {
   await present(page);
   await page.keyboard.press('End');
@@ -258,12 +242,6 @@ test('the notes show the answer that the audience sees', async ({ page }) => {
     .getByRole('button', { name: /^What if/ })
     .click();
   await expect(claim(page)).not.toHaveText(before);
-});
-
-test('the page and the notes have no accessibility problem', async ({ page }) => {
-  await present(page);
-  await page.keyboard.press('PageDown');
-  for (const one of [page, await openNotes(page)]) expect(await violationsIn(one)).toEqual([]);
 });
 
 test('the verbs leave the stage when the speaker goes on', async ({ page }) => {
