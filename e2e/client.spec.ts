@@ -1,4 +1,4 @@
-import { openPage, pressInHeader, stage, toEnd } from './ensemble-page';
+import { openPage, pressInHeader, toEnd } from './ensemble-page';
 import { tapInSight, upright } from './phones';
 import { expect, test } from './test';
 
@@ -30,14 +30,6 @@ test('a write travels the client’s wire, and its receipt goes into a talk and 
   await expect(page.getByTestId('stop-picture').getByTestId('receipt')).toBeVisible();
   await page.getByTestId('lecture-client').uncheck();
   await expect(page.getByTestId('stop-picture').getByTestId('client')).toHaveCount(0);
-});
-
-test('an embed shows the client only if its address asks for it', async ({ page }) => {
-  for (const [query, count] of Object.entries({ '': 0, '&client=1': 1 })) {
-    await page.goto(`/?embed${query}#scenario=main-job`);
-    await expect(stage(page)).toBeVisible();
-    await expect(page.getByTestId('client')).toHaveCount(count);
-  }
 });
 
 test.describe('on a phone', () => {

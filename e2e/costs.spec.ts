@@ -27,14 +27,6 @@ test('the search leads to the costs of a write, and a figure opens its run', asy
   await expect(page.getByTestId('claim')).toContainText(/That took \d+ messages/);
 });
 
-test('a clicker returns from the costs to the story', async ({ page }) => {
-  await openCosts(page);
-  await page.keyboard.press('s');
-  await expect(page.getByTestId('presenter')).toBeAttached();
-  await page.keyboard.press('PageDown');
-  await expect(page.getByRole('dialog')).toHaveCount(0);
-});
-
 test('the table of costs', async ({ page }) => {
   await openCosts(page);
   await test.step('the costs fit on every screen', async () => {
@@ -70,5 +62,16 @@ test('the table of costs', async ({ page }) => {
     await page.keyboard.press('/');
     await page.keyboard.type('stop');
     await expect(page.getByTestId('find')).toHaveValue('stop');
+  });
+
+  await test.step('a clicker returns from the costs to the story', async () => {
+    await page.getByTestId('find').fill('how many messages does a write need');
+    await page.getByTestId('find-overview-costs').click();
+    await expect(page.getByTestId('dialog-picker')).toHaveCount(0);
+    await expect(page.locator('.costs')).toBeVisible();
+    await page.keyboard.press('s');
+    await expect(page.getByTestId('presenter')).toBeAttached();
+    await page.keyboard.press('PageDown');
+    await expect(page.getByRole('dialog')).toHaveCount(0);
   });
 });

@@ -168,17 +168,17 @@ test('autoplay starts the run, and is off by default', async ({ page, baseURL })
   await expect(page.frameLocator('#run').getByTestId('play')).toHaveAccessibleName('Play');
 });
 
-for (const [what, query, sentence] of [
-  ['a word', '?embed&panels=stage,log&from=9&to=3', /panels=stage,log/],
-  ['a link', '?embed#run=1.AAAA', /./],
-] as const) {
-  test(`an error replaces the run if ${what} is not valid`, async ({ page, baseURL }) => {
+test('an error replaces the run if a word or a link is not valid', async ({ page, baseURL }) => {
+  for (const [query, sentence] of [
+    ['?embed&panels=stage,log&from=9&to=3', /panels=stage,log/],
+    ['?embed#run=1.AAAA', /incomplete/],
+  ] as const) {
     const frame = await openCourse(page, query, baseURL);
     await expect(frame.getByTestId('embed-problems')).toContainText(sentence);
     await expect(frame.getByTestId('stage')).toHaveCount(0);
     await expect.poll(() => toldOf(page, 'error')).not.toHaveLength(0);
-  });
-}
+  }
+});
 
 test('an embedded page saves nothing, and ignores the keys of missing features', async ({ page, baseURL }) => {
   const frame = await openCourse(page, '?embed&theme=dark#scenario=main-job&step=10', baseURL);

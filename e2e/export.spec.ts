@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { Ajv2020 } from 'ajv/dist/2020.js';
-import { command, exported, inWorkbench, openPage, pick, stepNumber, toEnd } from './ensemble-page';
+import { exported, inWorkbench, openPage, pick, stepNumber, toEnd } from './ensemble-page';
 import {
   chooseFigure,
   chooseSteps,
@@ -50,20 +50,6 @@ test('the page exports the trace as the command does @quick', async ({ page }) =
     await page.getByTestId('export-every-step').check();
     expect((await saved(page, 'markdown')).text).not.toContain('Steps left out');
   });
-});
-
-test('the exported scenario gives the same run', async ({ page }, info) => {
-  await openPage(page);
-  await toEnd(page);
-  for (let i = 0; i < 4; i++) await page.keyboard.press('Shift+ArrowLeft');
-  await page.keyboard.press('k');
-  await command(page, 'run settled');
-  const { name, text } = await exported(page, 'scenario');
-  expect(name).toBe('ensemble-main-job.txt');
-  const file = info.outputPath(name);
-  writeFileSync(file, text);
-  const trace = JSON.parse((await exported(page, 'trace')).text);
-  expect(JSON.parse(inNode(file))).toEqual(trace);
 });
 
 test('the stage exports as SVG and PNG, in both themes', async ({ page }) => {
@@ -233,7 +219,7 @@ test('the range of steps starts at the playhead, and a wrong one shows an error'
   await expect(page.getByTestId('export-range-note')).toContainText(`to ${step}`);
 });
 
-test('the steps export as text and as a time line', async ({ page, context }) => {
+test('the steps export as text and as a time line', async ({ page, context }, info) => {
   await openPage(page);
   await toEnd(page);
   await openExport(page);
@@ -246,6 +232,14 @@ test('the steps export as text and as a time line', async ({ page, context }) =>
     const copied = await page.evaluate(() => navigator.clipboard.readText());
     expect(copied).toBe((await saved(page, 'mermaid')).text);
   });
+  await test.step('the scenario gives the same run', async () => {
+    const { name, text } = await saved(page, 'scenario');
+    expect(name).toBe('ensemble-main-job.txt');
+    const file = info.outputPath(name);
+    writeFileSync(file, text);
+    expect(JSON.parse(inNode(file))).toEqual(JSON.parse((await saved(page, 'trace')).text));
+  });
+
   await test.step('tables, reports and logs contain only the chosen steps', async () => {
     await chooseSteps(page, 11, 40);
     const lines = (text: string): number => text.trimEnd().split('\n').length;

@@ -24,6 +24,9 @@ test('the user can run and crash servers with the keyboard alone', async ({ page
   await page.keyboard.press('Enter');
   await expect(server(page, first)).toHaveAttribute('data-life', 'down');
   await expect(server(page, first)).toBeFocused();
+  await expect(page.getByTestId('events').locator('[aria-current=step]')).toContainText(`crash ${first}`);
+  // In the Workbench, time passes only when you say so.
+  await expect(leaders(page)).toHaveCount(0);
 
   await command(page, 'run settled');
   const commandInput = page.getByTestId('command-input');

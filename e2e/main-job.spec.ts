@@ -1,15 +1,12 @@
 import {
   claim,
   command,
-  epoch,
   inWorkbench,
-  leaderName,
   leaders,
   notice,
   openPage,
   picture,
   pressInHeader,
-  server,
   stage,
   stepNumber,
   toEnd,
@@ -25,22 +22,6 @@ test('on the first visit, five servers elect a leader without a click', async ({
   await page.keyboard.press(']');
   await expect(leaders(page)).toHaveCount(1, { timeout: 30_000 });
   await expect(claim(page)).toHaveText(/S\d/);
-});
-
-test('after the user crashes the leader, another one leads in a larger epoch', async ({ page }) => {
-  await openPage(page);
-  await toEnd(page);
-  const first = await leaderName(page);
-  const firstEpoch = await epoch(page);
-  await leaders(page).click();
-  await page.locator('[data-verb="crash"]').click();
-  await expect(server(page, first)).toHaveAttribute('data-life', 'down');
-  await expect(page.getByTestId('events').locator('[aria-current=step]')).toContainText(`crash ${first}`);
-  // In the Workbench, time passes only when you say so.
-  await expect(leaders(page)).toHaveCount(0);
-  await command(page, 'run settled');
-  expect(await leaderName(page)).not.toBe(first);
-  expect(await epoch(page)).toBeGreaterThan(firstEpoch);
 });
 
 test('N steps back and N forward give the same picture', async ({ page }) => {

@@ -39,14 +39,15 @@ test('the band goes through the views and the chapters, and a link keeps its vie
   await expect(shownTab(page)).toHaveText('Logs');
 });
 
-test('an embed opens the view that it names, and without one Time, as a link does', async ({ page }) => {
-  for (const [address, name] of [
-    ['/?embed&view=logs#main-job', 'Logs'],
-    ['/?embed', 'Time'],
-    ['/#scenario=main-job', 'Time'],
+test('an embed has the view and the client that it names, and otherwise Time, as a link does', async ({ page }) => {
+  for (const [address, name, clients] of [
+    ['/?embed&view=logs&client=1#main-job', 'Logs', 1],
+    ['/?embed', 'Time', 0],
+    ['/#scenario=main-job', 'Time', 1],
   ] as const) {
     await page.goto(address);
     await expect(shownTab(page)).toHaveText(name);
+    await expect(page.getByTestId('client')).toHaveCount(clients);
   }
 });
 
