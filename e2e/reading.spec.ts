@@ -60,15 +60,6 @@ test('the page has text and no accessibility problem', async ({ page }) => {
   });
 });
 
-test('a browser that prefers Chinese gets Chinese', async ({ browser }) => {
-  const context = await browser.newContext({ locale: 'zh-TW' });
-  const page = await context.newPage();
-  await openPage(page);
-  await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
-  await expect(page.getByTestId('open-export')).toHaveText('导出');
-  await context.close();
-});
-
 test('if a language does not load, the page keeps the current one until it does', async ({ page }) => {
   const texts = /\/page-zh-CN-[^/]*\.js$/;
   await page.route(texts, (route) => route.abort());

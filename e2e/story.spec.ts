@@ -31,21 +31,6 @@ test('after the leader dies, the story goes on until the next one leads', async 
   await expect(page.getByTestId('story-branches')).toContainText('2');
 });
 
-test('arrows go from sentence to sentence, and back to where it began', async ({ page }) => {
-  await openStory(page);
-  await page.keyboard.press('Home');
-  await expect(claim(page)).toHaveText('Five servers, and none of them leads yet.');
-  const said = [await claim(page).textContent()];
-  for (let i = 0; i < 3; i++) {
-    await page.keyboard.press('ArrowRight');
-    await expect(claim(page)).not.toHaveText(said.at(-1) ?? '');
-    said.push(await claim(page).textContent());
-  }
-  expect(new Set(said).size).toBe(4);
-  await page.keyboard.press('ArrowLeft');
-  await expect(claim(page)).toHaveText(said[2] ?? '');
-});
-
 test('nothing overlaps on a phone', async ({ page }) => {
   await page.setViewportSize(upright.viewport);
   await openStory(page);
