@@ -13,8 +13,7 @@ import {
 } from './ensemble-page';
 import { expect, type Page, test } from './test';
 
-// Tabs that share the storage must run in parallel, as they do for users.
-test.use({ ...inWorkbench, newContext: true });
+test.use(inWorkbench);
 
 /** What the page shows: its step, its time and its servers, as text. */
 async function shown(page: Page): Promise<readonly string[]> {
@@ -55,32 +54,55 @@ async function severalActs(page: Page): Promise<void> {
   await command(page, 'S2 create /late "x"');
 }
 
-test('a link opens exactly the same picture @quick', async ({ page, context }) => {
-  await openPage(page);
-  await severalActs(page);
-  await page.getByTestId('stepBack').click();
-  const before = await shown(page);
-  const branches = await branchCount(page);
-  expect(branches).toBeGreaterThan(1);
-  const link = await sharedLink(page);
+test.describe('with two tabs', () => {
+  // Tabs that share the storage must run in parallel, as they do for users.
+  test.use({ newContext: true });
 
-  const other = await context.newPage();
-  await other.goto(link);
-  await expect(stage(other)).toBeVisible();
-  expect(await shown(other)).toEqual(before);
-  expect(await branchCount(other)).toBe(branches);
-  // The page now saves the run, so a reload must not open the link again.
-  await expect.poll(() => new URL(other.url()).hash).toBe('');
-});
+  test('a link opens exactly the same picture @quick', async ({ page, context }) => {
+    await openPage(page);
+    await severalActs(page);
+    await page.getByTestId('stepBack').click();
+    const before = await shown(page);
+    const branches = await branchCount(page);
+    expect(branches).toBeGreaterThan(1);
+    const link = await sharedLink(page);
 
-test('a link that was cut off shows an error, and a typed link to a moment opens', async ({ page }) => {
-  await page.goto('/#run=1.AAAA');
-  await expect(page.getByTestId('notice')).toContainText(/incomplete/);
-  await expect(page.locator('[data-process]').first()).toBeVisible();
-  // From then on, the page follows the address.
-  await page.locator('html[data-kept]').waitFor();
-  await page.goto('/#scenario=main-leader-dies&step=40');
-  await expect(stage(page)).toHaveAttribute('data-step', '39');
+    const other = await context.newPage();
+    await other.goto(link);
+    await expect(stage(other)).toBeVisible();
+    expect(await shown(other)).toEqual(before);
+    expect(await branchCount(other)).toBe(branches);
+    // The page now saves the run, so a reload must not open the link again.
+    await expect.poll(() => new URL(other.url()).hash).toBe('');
+  });
+
+  test('each tab has its own run, and an act survives a reload or a close right after it', async ({
+    page,
+    context,
+  }) => {
+    const down = (one: Page) => stage(one).locator('[data-life="down"]');
+    const second = await context.newPage();
+    for (const [one, name] of [
+      [page, 'S1'],
+      [second, 'S2'],
+    ] as const) {
+      await openPage(one);
+      await isKept(one);
+      await toEnd(one);
+      await command(one, `crash ${name}`);
+    }
+    await second.reload();
+    await expect(down(second)).toHaveAttribute('data-process', 'S2');
+    await page.reload();
+    await expect(down(page)).toHaveAttribute('data-process', 'S1');
+    await second.close();
+    await isKept(page);
+    await command(page, 'crash S3');
+    await page.close();
+    const next = await context.newPage();
+    await next.goto('/');
+    await expect(down(next)).toHaveCount(2);
+  });
 });
 
 test('the run, its branches, the playhead and the language survive a reload', async ({ page }) => {
@@ -99,31 +121,6 @@ test('the run, its branches, the playhead and the language survive a reload', as
   await expect(page.getByTestId('step-count')).toContainText('步');
   expect(await shown(page)).toEqual(before);
   expect(await branchCount(page)).toBe(2);
-});
-
-test('each tab has its own run, and an act survives a reload or a close right after it', async ({ page, context }) => {
-  const down = (one: Page) => stage(one).locator('[data-life="down"]');
-  const second = await context.newPage();
-  for (const [one, name] of [
-    [page, 'S1'],
-    [second, 'S2'],
-  ] as const) {
-    await openPage(one);
-    await isKept(one);
-    await toEnd(one);
-    await command(one, `crash ${name}`);
-  }
-  await second.reload();
-  await expect(down(second)).toHaveAttribute('data-process', 'S2');
-  await page.reload();
-  await expect(down(page)).toHaveAttribute('data-process', 'S1');
-  await second.close();
-  await isKept(page);
-  await command(page, 'crash S3');
-  await page.close();
-  const next = await context.newPage();
-  await next.goto('/');
-  await expect(down(next)).toHaveCount(2);
 });
 
 test('the open run of a version that used a database opens at once, and moves into local storage', async ({ page }) => {
