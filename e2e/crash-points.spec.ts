@@ -11,15 +11,14 @@ const point = (page: Page, id: string) => page.getByTestId(`point-${id}`);
 const journeys = [
   { goal: '2PC blocks', tab: 'two-phase-commit', id: 'all-voted', tag: '3 blocked', phone: null },
   { goal: '3PC disagrees', tab: 'three-phase-commit', id: 'precommit-to-one', tag: 'inconsistent', phone: sideways },
-  { goal: 'ZooKeeper drops a write', tab: null, id: 'only-leader', tag: 'dropped', phone: null },
+
   { goal: 'Raft keeps an unanswered write', tab: 'raft', id: 'majority', tag: 'took effect', phone: upright },
 ];
 
 for (const { goal, tab, id, tag, phone } of journeys)
   test.describe(phone ? 'on a phone' : 'on a laptop', () => {
     test.use(phone ?? {});
-    const toTab = tab === null ? [] : [...(phone ? ['open-runs'] : []), `protocol-${tab}`];
-    const clicks = [...toTab, 'when', `point-${id}`];
+    const clicks = [...(phone ? ['open-runs'] : []), `protocol-${tab}`, 'when', `point-${id}`];
 
     test(`${goal} after ${clicks.length} clicks, without a pause or a step`, async ({ page }) => {
       // The clock of the frames runs six times as fast, so the run plays in a few seconds.
@@ -59,6 +58,7 @@ test.describe('the panel', () => {
     await expect(played).toBeFocused();
     await page.getByTestId('all-outcomes').press('Space');
     await expect(point(page, 'majority')).toHaveAccessibleName(/took effect/);
+    await expect(point(page, 'only-leader')).toHaveAccessibleName(/no answer.*dropped/);
     await page.keyboard.press('Escape');
     await expect(page.getByTestId('when')).toBeFocused();
     await page.keyboard.press('Enter');

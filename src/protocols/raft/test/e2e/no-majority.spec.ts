@@ -6,7 +6,7 @@ test('without a majority, Play lets the terms rise, and revives nobody', async (
   await expect(page.locator('[data-wire="whole"]')).toHaveCount(4);
   for (const key of ['End', 'k', 'End', 'k', 'End']) await page.keyboard.press(key);
   await expect(page.getByTestId('over')).toContainText('Paused');
-  await page.getByTestId('speed').selectOption('4');
+  await page.getByTestId('speed').selectOption('8');
   await page.getByTestId('play').click();
   await expect(page.locator('[data-life="up"]').first()).toHaveAccessibleName(/term [1-9]\d\b/, { timeout: 30_000 });
   await expect(page.locator('[data-life="down"]')).toHaveCount(3);
