@@ -97,18 +97,3 @@ test('with reduced motion, the run shows steps without moving messages', async (
   await page.keyboard.press(' ');
   expect(pictures.size).toBeGreaterThan(2);
 });
-
-test('every state has a text', async ({ page }) => {
-  await openPage(page);
-  await toEnd(page);
-  await command(page, 'crash S1');
-  await command(page, 'pause S2');
-  await page.getByTestId('command-input').press('Escape');
-  for (const [name, word] of [
-    ['S1', 'dead'],
-    ['S2', 'paused'],
-    ['S3', 'FOLLOWING listens to S5'],
-    ['S5', 'LEADING'],
-  ] as const)
-    await expect(server(page, name)).toHaveAccessibleName(new RegExp(word));
-});

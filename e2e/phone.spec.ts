@@ -6,7 +6,7 @@ import {
   leaderName,
   leaders,
   openPage,
-  pick,
+  openScenario,
   pressInHeader,
   server,
   showView,
@@ -119,14 +119,6 @@ test('a finger scrolls over the time line without moving the run, and drags it s
   await expect.poll(() => stepNumber(page)).toBeLessThan(end);
 });
 
-test('a leader keeps its crown while it writes to its disk', async ({ page }) => {
-  await openPage(page);
-  await toEnd(page);
-  await command(page, 'leader create /crown');
-  await expect(leaders(page).locator('.card-slot')).toHaveCount(1);
-  await expect(leaders(page).locator('.card-sign')).toHaveCount(1);
-});
-
 test('the phase and the terms of a commit protocol stay readable', async ({ page }) => {
   await page.goto('/#scenario=main-skeen&step=0');
   const isInside = (inner: string, outer: string): Promise<boolean> =>
@@ -201,8 +193,7 @@ test('the Workbench fits on a phone', async ({ page }) => {
 });
 
 test('the presentation and a run with many servers also fit', async ({ page }) => {
-  await openPage(page);
-  await pick(page, 'ops-1');
+  await openScenario(page, 'ops-1');
   await toEnd(page);
   await fits(page, 'another scenario');
   await page.keyboard.press('s');

@@ -41,6 +41,19 @@ describe('the stage', () => {
     expect(markup.replace(/<div class="sky-hand">.*?<\/div><\/div>/, '')).not.toContain('style=');
   });
 
+  it('says each state in the name of its card', () => {
+    const cards = cardsAfter('---\nservers: 5\n---\nrun settled\ncrash S1\npause S2\n');
+    const names = cards.map((card) => /aria-label="([^"]*)"/.exec(card)?.[1]);
+    const states = ['dead', 'paused', 'FOLLOWING listens to S5', 'FOLLOWING', 'LEADING'];
+    expect(names).toEqual(states.map((state) => expect.stringContaining(state)));
+  });
+
+  it('keeps the crown of a leader on a phone while it writes to its disk', () => {
+    const script = '---\nservers: 5\n---\nrun settled\nS5 create /a\nrun settled\nS5 create /crown\n';
+    const leader = cardsAfter(script, { measures: measure({ width: 390, height: 664 }, false) })[4];
+    expect(leader.match(/card-slot|card-sign/g).toSorted()).toEqual(['card-sign', 'card-slot']);
+  });
+
   it('shows an entry below the role until the disk has it', () => {
     const player = playerOf('---\nservers: 3\n---\nrun settled\nS3 create /a "1"\nrun settled\n');
     page = createPage(player);
