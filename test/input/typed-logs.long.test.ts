@@ -115,3 +115,11 @@ describe('random rows', () => {
     },
   );
 });
+
+it.each([
+  ['zookeeper', '1.2 / 1.2 1.3 / 1.2 1.4'],
+  ['raft', '2 / 2 3 / 2 4'],
+])('three pasted logs of %s are a cluster of three', (protocol, logs) => {
+  const said = expect.stringContaining('the cluster has 3 servers');
+  expect(afterPaste(protocol, 'S1: 2\nS2: 2 3\nS3: 2 4')).toEqual({ logs, said });
+});

@@ -41,17 +41,3 @@ test('a lecturer pastes figure 7, corrects a log, and presents its link', async 
   await expect(page.getByRole('checkbox', { name: 'runs' }).first()).not.toBeChecked();
   await expect(page.getByLabel('One entry in a message')).toBeChecked();
 });
-
-test('three logs pasted on the first page are a cluster of three', async ({ page }) => {
-  await openPage(page);
-  await pressInHeader(page, 'edit-start');
-  for (const protocol of ['zookeeper', 'raft']) {
-    await page.locator('[name=protocol]').selectOption(protocol);
-    await page.evaluate((text) => navigator.clipboard.writeText(text), 'S1: 2\nS2: 2 3\nS3: 2 4');
-    await page.getByLabel('Log of S1').press('ControlOrMeta+v');
-    await expect(page.getByTestId('start-remark')).toContainText('the cluster has 3 servers');
-  }
-  await page.getByRole('button', { name: 'Done' }).click();
-  await expect(server(page, 'S3')).toContainText('term 4');
-  await expect(server(page, 'S4')).toHaveCount(0);
-});
