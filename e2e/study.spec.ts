@@ -6,9 +6,6 @@ import { claim, leaders, openHomework, openPage, server, stepNumber, toEnd } fro
 import { sideways, tapInSight, upright } from './phones';
 import { expect, type Page, test } from './test';
 
-// One test has two tabs, and one counts requests.
-test.use({ newContext: true });
-
 const headline = (page: Page) => page.getByTestId('study-claim');
 
 async function saved(page: Page, button: string): Promise<string> {
@@ -74,66 +71,66 @@ for (const [way, phone] of Object.entries({ upright, sideways }))
     });
   });
 
-test('a newcomer begins with the most frequent question, and gets its follow-up', async ({ page }) => {
-  await page.goto('/#study');
-  await page.getByTestId('study-begin').click();
-  await expect(headline(page)).toHaveText('What is the CAP theorem?');
-  await page.getByTestId('study-points').click();
-  await page.getByText('Is ZooKeeper CP or AP?').click();
-  await expect(page.getByText('a minority stops serving')).toBeVisible();
-});
+test.describe(() => {
+  // Its two tabs must run in parallel.
+  test.use({ newContext: true });
 
-test('a student reaches the hidden goal of an assignment, an older tab keeps it, and the teacher grades the saved commands', async ({
-  page,
-  context,
-}) => {
-  const older = await context.newPage();
-  await older.goto('/#study');
-  await older.getByTestId('study-begin').waitFor();
-  const scenario = '---\nquestion: Make S2 lead.\nservers: 3\n---\nrun settled\nexpect leader S2\n';
-  const assignment: Assignment = { format: 'ensemble-assignment', title: 'Week 3', tasks: [{ id: 'goal', scenario }] };
-  await page.goto((await linkTo(assignment, '/')) ?? '');
-  await page.getByTestId('study-student').fill('Ann');
-  await page.getByTestId('study-begin').click();
-  await expect(headline(page)).toHaveText('Make S2 lead.');
-  await expect(page.locator('body')).not.toContainText('expect');
-  await server(page, 'S1').click();
-  await page.keyboard.press('Escape');
-  await expect(page.locator('[data-verb=crash]')).toBeHidden();
-  await server(page, 'S3').click();
-  await page.locator('[data-verb=crash]').click();
-  await toEnd(page);
-  await expect(headline(page)).toHaveText('Right. You have reached the goal.');
-  await page.getByTestId('study-next').click();
-  const answers = readFileSync(await saved(page, 'study-save-answers'), 'utf8');
-  expect(JSON.parse(answers)).toMatchObject({
-    name: 'Ann',
-    answers: [{ id: 'goal', answer: [expect.stringContaining('crash S3')] }],
-  });
-  await older.getByTestId('study-tab-all').click();
-  await expect(older.getByRole('button', { name: 'Week 3 · Ann: 1 of 1 answered' })).toBeVisible();
-  await older.close();
-  await page.reload();
-  await expect(page.getByTestId('study-student')).toHaveValue('Ann');
+  test('a student reaches the hidden goal of an assignment, an older tab keeps it, and the teacher grades the saved commands', async ({
+    page,
+    context,
+  }) => {
+    const older = await context.newPage();
+    await older.goto('/#study');
+    await older.getByTestId('study-begin').waitFor();
+    const scenario = '---\nquestion: Make S2 lead.\nservers: 3\n---\nrun settled\nexpect leader S2\n';
+    const assignment: Assignment = {
+      format: 'ensemble-assignment',
+      title: 'Week 3',
+      tasks: [{ id: 'goal', scenario }],
+    };
+    await page.goto((await linkTo(assignment, '/')) ?? '');
+    await page.getByTestId('study-student').fill('Ann');
+    await page.getByTestId('study-begin').click();
+    await expect(headline(page)).toHaveText('Make S2 lead.');
+    await expect(page.locator('body')).not.toContainText('expect');
+    await server(page, 'S1').click();
+    await page.keyboard.press('Escape');
+    await expect(page.locator('[data-verb=crash]')).toBeHidden();
+    await server(page, 'S3').click();
+    await page.locator('[data-verb=crash]').click();
+    await toEnd(page);
+    await expect(headline(page)).toHaveText('Right. You have reached the goal.');
+    await page.getByTestId('study-next').click();
+    const answers = readFileSync(await saved(page, 'study-save-answers'), 'utf8');
+    expect(JSON.parse(answers)).toMatchObject({
+      name: 'Ann',
+      answers: [{ id: 'goal', answer: [expect.stringContaining('crash S3')] }],
+    });
+    await older.getByTestId('study-tab-all').click();
+    await expect(older.getByRole('button', { name: 'Week 3 · Ann: 1 of 1 answered' })).toBeVisible();
+    await older.close();
+    await page.reload();
+    await expect(page.getByTestId('study-student')).toHaveValue('Ann');
 
-  await openHomework(page);
-  await page.evaluate(() => {
-    for (let size = 2 ** 23; size >= 1; size /= 2)
-      try {
-        localStorage.setItem(`filler ${size}`, 'x'.repeat(size));
-      } catch {
-        // The next piece is smaller.
-      }
+    await openHomework(page);
+    await page.evaluate(() => {
+      for (let size = 2 ** 23; size >= 1; size /= 2)
+        try {
+          localStorage.setItem(`filler ${size}`, 'x'.repeat(size));
+        } catch {
+          // The next piece is smaller.
+        }
+    });
+    const open = (...texts: string[]) =>
+      page
+        .getByTestId('study-open')
+        .setInputFiles(texts.map((text, i) => ({ name: `${i}.json`, mimeType: '', buffer: Buffer.from(text) })));
+    await open(answers);
+    await expect(page.getByTestId('study-notice')).toContainText('Open the file of the assignment');
+    await open(answers, answers.replace('Ann', 'Bob').replace('crash S3', 'crash S2'), JSON.stringify(assignment));
+    await expect(page.getByTestId('study-grades')).toContainText(/Week 3.*Ann✓1Bob✗0.*1 of 2 right/s);
+    await expect(page.getByTestId('study-unsaved')).toContainText(/Storage is full.*Save the grades as CSV/);
   });
-  const open = (...texts: string[]) =>
-    page
-      .getByTestId('study-open')
-      .setInputFiles(texts.map((text, i) => ({ name: `${i}.json`, mimeType: '', buffer: Buffer.from(text) })));
-  await open(answers);
-  await expect(page.getByTestId('study-notice')).toContainText('Open the file of the assignment');
-  await open(answers, answers.replace('Ann', 'Bob').replace('crash S3', 'crash S2'), JSON.stringify(assignment));
-  await expect(page.getByTestId('study-grades')).toContainText(/Week 3.*Ann✓1Bob✗0.*1 of 2 right/s);
-  await expect(page.getByTestId('study-unsaved')).toContainText(/Storage is full.*Save the grades as CSV/);
 });
 
 test('the page asks about the run of the user, and a teacher prints a sheet', async ({ page }) => {
@@ -159,22 +156,27 @@ test('the page asks about the run of the user, and a teacher prints a sheet', as
   await expect(page.getByTestId('study-print')).toBeHidden();
 });
 
-test('only a task that does not name the edition of today loads the archive of questions', async ({ page }) => {
-  const loaded: string[] = [];
-  page.on('request', (request) => /question-archive/.test(request.url()) && loaded.push(request.url()));
-  await page.goto('/#study');
-  await page.getByTestId('question-who-leads').getByRole('button').first().click();
-  await expect(headline(page)).toHaveText('S5 has died. Who will lead?');
-  expect(loaded).toEqual([]);
-  // The first edition has the answer S2 for this seed.
-  const tasks = [{ id: 'who-leads/1040' }];
-  await page.goto((await linkTo({ format: 'ensemble-assignment', title: 'Old', tasks }, '/')) ?? '');
-  await page.getByTestId('study-student').fill('Ann');
-  await page.getByTestId('study-begin').click();
-  await server(page, 'S2').click();
-  await page.getByRole('button', { name: /larger ids are behind/ }).click();
-  await expect(headline(page)).toHaveText('Right. S2 leads.');
-  expect(loaded).toHaveLength(1);
+test.describe(() => {
+  // It counts requests.
+  test.use({ newContext: true });
+
+  test('only a task that does not name the edition of today loads the archive of questions', async ({ page }) => {
+    const loaded: string[] = [];
+    page.on('request', (request) => /question-archive/.test(request.url()) && loaded.push(request.url()));
+    await page.goto('/#study');
+    await page.getByTestId('question-who-leads').getByRole('button').first().click();
+    await expect(headline(page)).toHaveText('S5 has died. Who will lead?');
+    expect(loaded).toEqual([]);
+    // The first edition has the answer S2 for this seed.
+    const tasks = [{ id: 'who-leads/1040' }];
+    await page.goto((await linkTo({ format: 'ensemble-assignment', title: 'Old', tasks }, '/')) ?? '');
+    await page.getByTestId('study-student').fill('Ann');
+    await page.getByTestId('study-begin').click();
+    await server(page, 'S2').click();
+    await page.getByRole('button', { name: /larger ids are behind/ }).click();
+    await expect(headline(page)).toHaveText('Right. S2 leads.');
+    expect(loaded).toHaveLength(1);
+  });
 });
 
 test.describe(() => {

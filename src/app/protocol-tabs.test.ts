@@ -15,8 +15,9 @@ import { viewOn } from '../ui/band/shown-view';
 import { protocolTabs } from './protocol-tabs';
 
 const ids = protocolTabs.flatMap(({ healthyRun, variants }) => [healthyRun, ...variants]);
+const withClients = 'lock-in-line';
 const scenarios = shippedScenarios()
-  .filter(({ id }) => ids.includes(id))
+  .filter(({ id }) => [...ids, withClients].includes(id))
   .map(({ id, path }) => sourceOf(id, readFileSync(path, 'utf8')));
 
 beforeAll(() => {
@@ -38,6 +39,17 @@ it.each(protocolTabs)('$name has its own first view, until the user chooses one'
   };
   const first = ['zookeeper', 'raft'].includes(protocols[0]) ? 'states' : 'messages';
   expect(['time', null].map(viewAfter)).toEqual(['time', first]);
+});
+
+it('a view that was chosen in a run without clients does not hide the tree', () => {
+  const player = createPlayer({ entries, scenarios }, stillClock(), { scenario: 'main-job' });
+  const [page, { entry, open }] = [createPage(player), player.getState()];
+  chooseView('logs', entry);
+  const before = viewOn(page);
+  open(scenarios.find(({ id }) => id === withClients));
+  const after = viewOn(page);
+  chooseView(null, entry);
+  expect([before, after]).toEqual(['logs', 'znodes']);
 });
 
 it.each(protocolTabs)('$name plays one request, keeps the acts of the user, and starts over', (tab) => {

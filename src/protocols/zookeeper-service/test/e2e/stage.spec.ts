@@ -1,6 +1,7 @@
-import { claim, pick, server, showView, toEnd } from '../../../../../e2e/ensemble-page';
+import { claim, server, showView, toEnd } from '../../../../../e2e/ensemble-page';
 import { upright } from '../../../../../e2e/phones';
 import { expect, type Locator, type Page, test } from '../../../../../e2e/test';
+import { untilOpened } from '../../../../../scripts/release/page';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
@@ -29,12 +30,13 @@ test('the picture shows why a read is stale, and the scissors cut between two se
   await expect(server(page, 'S1')).toContainText('cut off from S3');
 });
 
-for (const [item, command, says] of [
-  ['delay', 'delay PROPOSAL S3 -> S1', /S3.*S1/],
-  ['dropStream', 'drop PROPOSAL S3 -> S1', 'A message from S3 to S1 is lost'],
-] as const)
-  test(`the menu of a proposal has its fields, and can ${command}`, async ({ page }) => {
+test('the menu of a proposal has its fields, and can delay it or drop it', async ({ page }) => {
+  for (const [item, command, says] of [
+    ['delay', 'delay PROPOSAL S3 -> S1', /S3.*S1/],
+    ['dropStream', 'drop PROPOSAL S3 -> S1', 'A message from S3 to S1 is lost'],
+  ] as const) {
     await page.goto(`/${proposed}`);
+    await untilOpened(page);
     const message = page.getByTestId('sky-message');
     await expect(message).toHaveAccessibleName('PROPOSAL 1.3: set /x "new" from S3 to S1');
     const { x, y, width, height } = await message.boundingBox();
@@ -43,7 +45,8 @@ for (const [item, command, says] of [
     await page.locator(`[data-menu-item="${item}"]`).click();
     await expect(undo(page)).toContainText(command);
     await expect(claim(page)).toContainText(says);
-  });
+  }
+});
 
 test('the buttons of the tools leave room for the end of a run', async ({ page }) => {
   await page.goto(`/${staleRead}`);
@@ -51,21 +54,6 @@ test('the buttons of the tools leave room for the end of a run', async ({ page }
   await toEnd(page);
   const line = await page.locator('.story-row').boundingBox();
   expect(line.y + line.height).toBeLessThanOrEqual(tool.y);
-});
-
-test('a question marks only its options, and does not say that a copy is old', async ({ page }) => {
-  await ask(page, 'sender-of-the-event');
-  await expect(page.locator('.study-sign')).toHaveCount(3);
-  await ask(page, 'read-on-a-lagging-server');
-  await expect(page.locator('[data-znode="/x"]')).toContainText('old');
-  await expect(tree(page)).not.toContainText('still has');
-});
-
-test('a view that was chosen in a run without clients does not hide the tree', async ({ page }) => {
-  await page.goto('/');
-  await showView(page, 'logs');
-  await pick(page, 'lock-in-line');
-  await expect(tree(page)).toBeVisible();
 });
 
 test('a phone has the tree with the cards in a run, a lesson, a question and an embed', async ({ page }) => {

@@ -52,16 +52,6 @@ test('a command of the console is an act of the run', async ({ page }) => {
 test.describe('on the story page', () => {
   test.use({ storageState: undefined });
 
-  test('after a wrong answer, both runs show their trees', async ({ page }) => {
-    await page.setViewportSize(upright.viewport);
-    await page.goto('/#study');
-    await page.getByTestId('question-kinds-of-znodes').getByRole('button').first().click();
-    await page.getByTestId('study-claim').waitFor();
-    await page.locator('.study input').fill('3');
-    await page.keyboard.press('Enter');
-    await expect(page.getByTestId('study-two').getByTestId('znodes')).toHaveCount(2);
-  });
-
   test('the console stands beside the tree, and shows the beginning of a long answer', async ({ page }) => {
     await page.goto('/#scenario=lock-holder-silent');
     const pane = page.getByTestId('console');

@@ -1,0 +1,58 @@
+import { expect, it } from 'vitest';
+import { chosenOf, nextRound } from '../../src/features/practice/ui/next-round';
+import { RoundScreen } from '../../src/features/practice/ui/round-screen';
+import { answer, beginPractice, tickPoints } from '../../src/features/practice/ui/study-actions';
+import { StudyPage } from '../../src/features/practice/ui/study-page';
+import { practice } from '../../src/features/practice/ui/study-store';
+import { PageProvider } from '../../src/state/page/use-page';
+import { LikelyViewport } from '../../src/ui/layout/measures';
+import { markupOf, textIn } from '../released/rendered';
+import { openedStudy } from '../released/study-screen';
+import { exerciseOf } from './fixture';
+
+const laptop = { width: 1440, height: 900 };
+
+const roundMarkup = (study, viewport = laptop) =>
+  markupOf(
+    <LikelyViewport value={viewport}>
+      <PageProvider page={study.main}>
+        <StudyPage study={study}>
+          <RoundScreen {...study.main.getState().where.route} />
+        </StudyPage>
+      </PageProvider>
+    </LikelyViewport>,
+  );
+
+/** The markup of a question with seed 1, after these answers. */
+async function screenOf(question, answers = [], viewport = laptop) {
+  const study = await openedStudy({}, '');
+  beginPractice(study, [question]);
+  for (const text of answers) answer(study, practice, exerciseOf(`${question}/1`), text);
+  return roundMarkup(study, viewport);
+}
+
+it('a newcomer begins with the most frequent question, and gets its follow-up with the key points', async () => {
+  const study = { ...(await openedStudy({}, '')), figures: { heads: { en: {} } } };
+  beginPractice(study, nextRound(study, chosenOf(study.store.getState(), study)));
+  const asked = await roundMarkup(study);
+  expect(asked).toMatch(/data-testid="study-claim"[^>]*>What is the CAP theorem\?</);
+  expect(asked).not.toContain('Is ZooKeeper CP or AP?');
+  tickPoints(study.store, practice, study.store.getState().rounds[practice], []);
+  expect(textIn(await roundMarkup(study))).toMatch(/Is ZooKeeper CP or AP\?.*a minority stops serving/);
+});
+
+it('a question marks only its options', async () => {
+  expect((await screenOf('sender-of-the-event')).match(/class="study-sign"/g)).toHaveLength(3);
+});
+
+it('the tree of a question does not say that a copy is old', async () => {
+  const markup = await screenOf('read-on-a-lagging-server');
+  const tree = markup.slice(markup.indexOf('role="tree"'));
+  expect(textIn(tree.slice(tree.indexOf('data-znode="/x"')).split('role="treeitem"')[0])).toContain('old');
+  expect(textIn(tree)).not.toContain('still has');
+});
+
+it('after a wrong answer on a phone, both runs show their trees', async () => {
+  const markup = await screenOf('kinds-of-znodes', ['3'], { width: 390, height: 664 });
+  expect(markup.split('data-testid="study-two"')[1].match(/data-testid="znodes"/g)).toHaveLength(2);
+});
