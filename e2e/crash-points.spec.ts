@@ -11,7 +11,6 @@ const point = (page: Page, id: string) => page.getByTestId(`point-${id}`);
 const journeys = [
   { goal: '2PC blocks', tab: 'two-phase-commit', id: 'all-voted', tag: '3 blocked', phone: null },
   { goal: '3PC disagrees', tab: 'three-phase-commit', id: 'precommit-to-one', tag: 'inconsistent', phone: sideways },
-
   { goal: 'Raft keeps an unanswered write', tab: 'raft', id: 'majority', tag: 'took effect', phone: upright },
 ];
 

@@ -2,7 +2,6 @@ import { copyFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { claim, openPage, pressInHeader, toEnd } from './ensemble-page';
 import { chooseSteps, openExport, saved } from './export-files';
-
 import { sheetTexts } from './sheet-texts';
 import { expect, test } from './test';
 
