@@ -5,8 +5,6 @@ export interface Check {
   /** The samples of one kind share a page. */
   readonly kind: string;
   readonly name: string;
-  /** All that `run` gives to the page and expects of it. */
-  readonly data: unknown;
   /** It needs a newly started page and empty storage, as stored data does. */
   readonly isAlone?: boolean;
   run(page: Page): Promise<void>;
@@ -14,28 +12,10 @@ export interface Check {
 
 type PageChecks = readonly [title: string, checks: readonly Check[]];
 
-/** The checks of each page, by a title. `turn` chooses the first, so that releases with the same samples start with different ones. */
-export function byPage(checks: readonly Check[], turn: number): readonly PageChecks[] {
+/** The checks of each page, by a title. */
+export function byPage(checks: readonly Check[]): readonly PageChecks[] {
   const titleOf = ({ kind, name, isAlone }: Check): string => (isAlone ? `${kind}, ${name}` : kind);
-  return [...new Set(checks.map(titleOf))].map((title) => {
-    const alike = checks.filter((check) => titleOf(check) === title);
-    const first = turn % alike.length;
-    return [title, [...alike.slice(first), ...alike.slice(0, first)]];
-  });
-}
-
-/** Releases have many samples in common. Each runs once, and one that starts any page still starts one. */
-export function withoutRepeats(pages: readonly PageChecks[]): readonly PageChecks[] {
-  const kept = new Map<string, Check>();
-  const starts = pages.flatMap(([, checks]) => checks.slice(0, 1));
-  for (const check of [...starts, ...pages.flatMap(([, checks]) => checks)]) {
-    const key = JSON.stringify([check.kind, check.data]);
-    if (!kept.has(key)) kept.set(key, check);
-  }
-  const distinct = new Set(kept.values());
-  return pages
-    .map(([title, checks]): PageChecks => [title, checks.filter((check) => distinct.has(check))])
-    .filter(([, checks]) => checks.length > 0);
+  return [...new Set(checks.map(titleOf))].map((title) => [title, checks.filter((check) => titleOf(check) === title)]);
 }
 
 /** The first sample starts the page. The others open in it, which is much cheaper. */

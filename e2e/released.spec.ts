@@ -1,8 +1,7 @@
-// Opens the samples that `checked-fields.ts` gives to the browser. `test/released/released.test.ts` checks all others.
+// Opens the samples that `checked-fields.ts` gives to the browser. The tests in `test/released` check all others.
 import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { dividedFiles, samplesForBrowser } from '../scripts/release/checked-fields';
-import { hosted } from '../scripts/release/hosting';
 import {
   downloadOf,
   dropFile,
@@ -20,9 +19,10 @@ import {
 import { withFiller } from '../scripts/release/page-bulk';
 import { isPair, releases } from '../scripts/release/samples';
 import { seenOn } from '../scripts/release/screens';
+import { madeBy } from '../scripts/release/twins';
 import { openHomework, openPage } from './ensemble-page';
 import { loadReaders } from './load-readers';
-import { byPage, runInTurn, withoutRepeats } from './released-in-turn';
+import { byPage, runInTurn } from './released-in-turn';
 import { expect, test } from './test';
 
 const patiently = { timeout: 60_000 };
@@ -49,19 +49,13 @@ async function openLecture(page, file) {
 
 const chosen = Object.fromEntries(dividedFiles.map((file) => [file, samplesForBrowser(file)]));
 
-const chosenOf = ({ name }, file) =>
-  chosen[file].flatMap(({ release, sample }) => (release.name === name ? sample : []));
-
-/** The names and bytes of the files that a sample has. */
-const filesOf = ({ folder }, ...names) =>
-  names.map((name) => name && [name, readFileSync(join(folder, name), 'base64')]);
+const chosenOf = (release, file) => madeBy(release, chosen[file]);
 
 function pairChecks(release) {
   const pairs = chosenOf(release, 'links').filter(isPair);
   return pairs.map(({ name, link, shows }) => ({
     kind: 'pair',
     name,
-    data: [link, shows],
     async run(page) {
       await page.emulateMedia({ reducedMotion: 'reduce' });
       await page.goto(`/${link}`);
@@ -78,7 +72,6 @@ function linkChecks(release) {
   return singles.map(({ name, link, shows }) => ({
     kind: 'link',
     name,
-    data: [link, shows],
     async run(page) {
       await page.emulateMedia({ reducedMotion: 'reduce' });
       await page.goto(`/${link}`);
@@ -91,7 +84,6 @@ const fileChecks = (release) =>
   chosenOf(release, 'opened-files').map(({ file, shows }) => ({
     kind: 'dropped file',
     name: file,
-    data: [filesOf(release, file), shows],
     async run(page) {
       if (page.url() === 'about:blank') await openPage(page);
       await dropFile(page, basename(file), readFileSync(join(release.folder, file), 'utf8'));
@@ -103,7 +95,6 @@ const htmlChecks = (release) =>
   chosenOf(release, 'html-files').map(({ name, html, contents, words = [], address }) => ({
     kind: 'HTML file',
     name,
-    data: [html, contents, words, address],
     async run(page) {
       if (page.url() === 'about:blank') await openPage(page);
       await dropFile(page, 'mine.html', withFiller(html));
@@ -119,7 +110,6 @@ const savedRunChecks = (release) =>
   chosenOf(release, 'saved-runs').map(({ name, stored, runs }) => ({
     kind: 'saved runs',
     name,
-    data: [stored, runs],
     isAlone: true,
     async run(page) {
       const [newest, ...others] = runs;
@@ -140,7 +130,6 @@ const studyChecks = (release) =>
     ({ name, stored, link = '#study', tab, files, words = [], marks, grades, gradebook }) => ({
       kind: tab === 'teacher' ? 'grading' : 'study',
       name,
-      data: [stored, link, tab, files && filesOf(release, ...files), words, marks, grades, gradebook],
       // Assignments and progress stay in the storage, where the next sample would find them.
       isAlone: stored !== undefined || tab !== 'teacher',
       async run(page) {
@@ -164,7 +153,6 @@ function courseChecks(release) {
   return samples.map(({ kind, name, stored, link, file, pdf, words = [], marks = {}, csv }) => ({
     kind,
     name,
-    data: [stored, link, filesOf(release, file, pdf), words, marks, csv],
     isAlone: stored !== undefined || kind === 'progress file',
     async run(page) {
       // A class ends by itself after six hours.
@@ -190,7 +178,6 @@ const screenChecks = (release) =>
   chosenOf(release, 'screens').map((sample) => ({
     kind: `${sample.kind} screen`,
     name: `/${sample.link}`,
-    data: [sample, filesOf(release, sample.file)],
     // Only a starting page reads a query. The other link leads to the list that was open last.
     isAlone: sample.stored !== undefined || sample.link.startsWith('?') || sample.link === '#practise=list',
     async run(page) {
@@ -203,7 +190,6 @@ const frameChecks = (release) =>
   chosenOf(release, 'embeds').map(({ address, first, talk }, i) => ({
     kind: 'frame',
     name: `frame ${i + 1} at ${address.slice(0, 50)}`,
-    data: [address, first, talk],
     async run(page) {
       await openFrame(page, address);
       await page.waitForFunction('reports.length > 0');
@@ -228,25 +214,6 @@ const allChecks = [
   screenChecks,
   frameChecks,
 ];
-const pages = releases().flatMap((release, turn) => {
-  const checks = allChecks.flatMap((checksOf) => checksOf(release));
-  return byPage(checks, turn).map(([title, ofPage]) => [`what ${release.name} has made opens: ${title}`, ofPage]);
-});
-for (const [title, checks] of withoutRepeats(pages)) test(title, ({ page }) => runInTurn(page, checks));
-
-const hostings = releases().flatMap((release) =>
-  chosenOf(release, 'hosting').map((sample) => ({ ...sample, release, call: sample.args.join(' ') })),
-);
-for (const call of new Set(hostings.map((each) => each.call)))
-  test(`a released call hosts the page: ${call}`, async () => {
-    const samples = hostings.filter((each) => each.call === call);
-    const today = await hosted(samples[0].args);
-    for (const { release, seen } of samples) expect(today, release.name).toMatchObject(seen);
-  });
-
 for (const release of releases())
-  for (const { seen, ...call } of chosenOf(release, 'packs'))
-    test(`a call of ${release.name} works: ${call.args.join(' ').slice(0, 60)}`, async () => {
-      const { packed } = await loadReaders();
-      expect(await packed(call, release.folder)).toMatchObject(seen);
-    });
+  for (const [title, checks] of byPage(allChecks.flatMap((checksOf) => checksOf(release))))
+    test(`what ${release.name} has made opens: ${title}`, ({ page }) => runInTurn(page, checks));

@@ -1,5 +1,5 @@
-// Runs a set of tests, `quick` or `long`, to its end, and prints the count in the last line. It first installs missing
-// dependencies and a browser. With `--failed`, it runs only what failed in the last run of that set.
+// Runs a set of tests, `quick`, `long` or `released`, to its end, and prints the count in the last line. It first installs
+// missing dependencies and a browser. With `--failed`, it runs only what failed in the last run of that set.
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { buildInputs, buildOutputs, stampOf } from './build-stamp.mjs';
@@ -26,8 +26,11 @@ import { withoutPassedTests } from './without-passed-tests.mjs';
 /** @typedef {Readonly<Record<string, Filter>>} Plan the stages to run, by name */
 /** @typedef {Count & { failedFilter?: Filter, times?: readonly import('./test-reports.mjs').FileTime[] }} Outcome */
 
-const set = process.argv[2] === 'long' ? 'long' : 'quick';
-const progressEveryMs = { quick: 20_000, long: 60_000 }[set];
+const set = process.argv[2] === 'long' || process.argv[2] === 'released' ? process.argv[2] : 'quick';
+/** The projects of Vitest and Playwright begin with this name. The tests of released samples are a part of the long set. */
+const project = set === 'quick' ? 'quick' : 'long';
+const command = set === 'quick' ? 'npm test' : `npm run test:${set}`;
+const progressEveryMs = { quick: 20_000, long: 60_000 }[project];
 const listedFiles = 20;
 const dist = join(projectRoot, 'dist');
 const results = join(projectRoot, 'test-results');
@@ -47,6 +50,8 @@ process.exitCode = total.failed === 0 ? 0 : 1;
 
 /** @type {() => Plan} */
 function wholeSet() {
+  if (set === 'released')
+    return { build: [], 'browser tests': ['e2e/released.spec.ts'], 'unit tests': ['test/released/'] };
   const tests = { build: [], 'browser tests': [], 'unit tests': [] };
   return set === 'quick' ? { lint: [], 'type check': [], ...tests } : tests;
 }
@@ -65,7 +70,7 @@ function lastFailures() {
     console.log(`Nothing failed in the last run of the ${set} tests.`);
     process.exit(0);
   }
-  return 'browser tests' in failed ? { build: [], ...failed } : failed;
+  return 'browser tests' in failed || project === 'long' ? { build: [], ...failed } : failed;
 }
 
 /**
@@ -85,18 +90,19 @@ async function runAll(browser) {
     ifPlanned('type check', () => runCheck('typescript/bin/tsc', ['--noEmit', '-p', 'tsconfig.json'])),
     built,
     built.then(() => ifPlanned('browser tests', (filter) => runPlaywright(browser, filter))),
-    ifPlanned('unit tests', runVitest),
+    // Some long unit tests call the built command.
+    (project === 'long' ? built : Promise.resolve()).then(() => ifPlanned('unit tests', runVitest)),
   ]);
   const outcomes = stages.filter((stage) => stage !== null);
   const times = outcomes.flatMap(({ times = [] }) => times);
   if (times.length > 0) say(['the slowest files:', ...slowestFiles(times, listedFiles)].join('\n'));
   // Machines differ, so a part that is over its budget fails nothing.
-  if (times.length > 0) say(['the sum of the files in each part:', ...timesOfParts(times, set)].join('\n'));
+  if (times.length > 0) say(['the sum of the files in each part:', ...timesOfParts(times, project)].join('\n'));
   const failures = outcomes
     .filter(({ failed }) => failed > 0)
     .map(({ name, failedFilter = [] }) => [name, failedFilter]);
   writeFileSync(failedFile, JSON.stringify(Object.fromEntries(failures)));
-  if (failures.length > 0) say(`to run only what failed: npm ${set === 'long' ? 'run test:long' : 'test'} -- --failed`);
+  if (failures.length > 0) say(`to run only what failed: ${command} -- --failed`);
   return outcomes;
 }
 
@@ -154,7 +160,7 @@ async function runVitest(filter) {
   const timesFile = join(results, `unit-times-${set}.json`);
   for (const file of [reportFile, timesFile]) rmSync(file, { force: true });
   // A missing golden fails and is not written.
-  const options = [`--project=${set}*`, '--update=none', '--allowOnly=false'];
+  const options = [`--project=${project}*`, '--update=none', '--allowOnly=false'];
   // One line for each file, and none for a slow test.
   const reporters = [
     '--reporter=default',
@@ -180,7 +186,7 @@ async function runPlaywright(browser, filter) {
     say('the browser tests need Chromium. The first lines above say how to get it.');
     return oneCheck(false);
   }
-  const options = [`--project=${set}*`, '--reporter=list,json'];
+  const options = [`--project=${project}*`, '--reporter=list,json'];
   const ok = await runStage([tool('playwright/cli.js'), 'test', ...filter, ...options], {
     env: { [browserVariable]: browser, PLAYWRIGHT_JSON_OUTPUT_FILE: reportFile },
     print: withoutPassedTests(console.log, () => soFar.browser++),

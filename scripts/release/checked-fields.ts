@@ -1,11 +1,12 @@
 // Divides the fields of the released samples between the tests in Node and those in the browser.
 import { extname } from 'node:path';
-import { isPair, type Release, releases, type Samples, samplesOf } from './samples';
+import { isPair, type ReleasedSample, type Samples } from './samples';
+import { withoutTwins } from './twins';
 
 interface Fields<Sample> {
   /** The fields that name the sample, or that a test gives to the product. All others are expectations. */
   readonly inputs: readonly string[];
-  /** The expectations that `test/released/released.test.ts` checks for this sample. */
+  /** The expectations that the tests in `test/released` check for this sample. */
   inNode(sample: Sample): readonly string[];
   /** The expectations that `e2e/released.spec.ts` checks if it opens this sample. */
   inBrowser(sample: Sample): readonly string[];
@@ -56,8 +57,8 @@ const fields: { readonly [File in DividedFile]: Fields<Samples[File]> } = {
   },
   screens: { inputs: ['kind', 'link', 'stored', 'file', 'item'], inNode: none, inBrowser: () => ['seen'] },
   embeds: { inputs: ['address'], inNode: none, inBrowser: () => ['first', 'talk'] },
-  packs: { inputs: ['args', 'input'], inNode: none, inBrowser: () => ['seen'] },
-  hosting: { inputs: ['args'], inNode: none, inBrowser: () => ['seen'] },
+  packs: { inputs: ['args', 'input'], inNode: () => ['seen'], inBrowser: none },
+  hosting: { inputs: ['args'], inNode: () => ['seen'], inBrowser: none },
   'rule-inputs': { inputs: ['rule', 'scenario'], inNode: () => ['inputs'], inBrowser: none },
 };
 
@@ -76,17 +77,10 @@ export const checkedInNode = <File extends DividedFile>(file: File, sample: Samp
 export const checkedInBrowser = <File extends DividedFile>(file: File, sample: Samples[File]): readonly string[] =>
   expectationsOf(file, sample).filter((field) => fields[file].inBrowser(sample).includes(field));
 
-export interface ReleasedSample<File extends DividedFile> {
-  readonly release: Release;
-  readonly sample: Samples[File];
-}
-
-/** The samples that the browser opens: each one that Node cannot check completely, and of the others the oldest and the newest of each kind. */
+/** The samples that the browser opens: each one that Node cannot check completely, and of the others the oldest and the newest of each kind. It opens no twins. */
 export function samplesForBrowser<File extends DividedFile>(file: File): readonly ReleasedSample<File>[] {
   const { kindOf = (sample: object) => Object.keys(sample).sort().join() } = fields[file];
-  const all = releases()
-    .flatMap((release) => samplesOf(release, file).map((sample) => ({ release, sample })))
-    .filter(({ sample }) => checkedInBrowser(file, sample).length > 0);
+  const all = withoutTwins(file).filter(({ sample }) => checkedInBrowser(file, sample).length > 0);
   const needsBrowser = (sample: Samples[File]): boolean =>
     checkedInNode(file, sample).length < expectationsOf(file, sample).length;
   const kinds = all.map(({ sample }) => (needsBrowser(sample) ? null : kindOf(sample)));

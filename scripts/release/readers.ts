@@ -1,3 +1,2 @@
 // What the browser tests of the releases need from the engine. `e2e/load-readers.ts` bundles it.
-export { packed } from './packing';
 export { opened, playedOn, showsOfLink } from './shows';

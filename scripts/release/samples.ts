@@ -175,6 +175,11 @@ export interface Release {
   readonly folder: string;
 }
 
+export interface ReleasedSample<File extends keyof Samples> {
+  readonly release: Release;
+  readonly sample: Samples[File];
+}
+
 /** The oldest comes first. */
 export const releases = (): readonly Release[] =>
   readdirSync(releasedFolder, { withFileTypes: true })

@@ -6,7 +6,8 @@ import {
   expectationsOf,
   samplesForBrowser,
 } from '../../scripts/release/checked-fields';
-import { releases, samplesOf } from '../../scripts/release/samples';
+import { isPair, releases } from '../../scripts/release/samples';
+import { withoutTwins } from '../../scripts/release/twins';
 
 const keyOf = (release, sample) => JSON.stringify([release.name, sample]);
 
@@ -16,13 +17,11 @@ function uncheckedFields(file, sample, isInBrowser) {
 }
 
 describe('Node or the browser checks', () => {
-  it.each(dividedFiles)('every field of every sample in %s.json', (file) => {
+  it.each(dividedFiles)('every field of every sample in %s.json that has no twin', (file) => {
     const inBrowser = new Set(samplesForBrowser(file).map(({ release, sample }) => keyOf(release, sample)));
-    const unchecked = releases().flatMap((release) =>
-      samplesOf(release, file).flatMap((sample, i) =>
-        uncheckedFields(file, sample, inBrowser.has(keyOf(release, sample))).map(
-          (field) => `${field} of sample ${i + 1} in ${release.name}`,
-        ),
+    const unchecked = withoutTwins(file).flatMap(({ release, sample }) =>
+      uncheckedFields(file, sample, inBrowser.has(keyOf(release, sample))).map(
+        (field) => `${field} of ${keyOf(release, sample).slice(0, 100)}`,
       ),
     );
     expect(unchecked).toEqual([]);
@@ -35,11 +34,8 @@ it('a field is unchecked if it is new, or if the browser alone knows it and does
   expect(uncheckedFields('study', sample, false)).toEqual(['grades', 'colour']);
 });
 
-it('the browser opens the pairs of the oldest and the newest release that have any', () => {
-  const hasPair = (release) => samplesOf(release, 'links').some(({ shows }) => shows.playheads.length === 2);
-  const names = releases()
-    .filter(hasPair)
-    .map(({ name }) => name);
+it('the browser opens the pairs of the oldest and the newest release that have new ones', () => {
+  const names = withoutTwins('links').flatMap(({ release, sample }) => (isPair(sample) ? release.name : []));
   const pairs = samplesForBrowser('links').filter(({ sample }) => sample.shows.playheads.length === 2);
   expect(pairs.map(({ release }) => release.name)).toEqual([names[0], names.at(-1)]);
 });

@@ -10,6 +10,7 @@ import { withFiller } from '../../scripts/release/page-bulk';
 import { inputsOf } from '../../scripts/release/rule-inputs';
 import { isPair, releases, samplesOf } from '../../scripts/release/samples';
 import { known, opened, playedOn, showsOf } from '../../scripts/release/shows';
+import { madeBy, withoutTwins } from '../../scripts/release/twins';
 import { madeRunOf } from '../../src/engine/runs/made-run';
 import { currentTrace } from '../../src/engine/runs/selectors';
 import { reopen } from '../../src/engine/sharing/reopen';
@@ -58,26 +59,30 @@ it('plays the second run of each pair of bbfd09a7 as far as the page of that rel
 const results = new Map();
 afterAll(() => results.clear());
 
-/** Many releases have the same input. It is read once, and each compares the result with its own expectation. */
+/** Samples that are no twins can still have the same input, if a later release expects more of it. It is read once. */
 function once(input, read) {
   const key = createHash('sha256').update(JSON.stringify(input)).digest('hex');
   if (!results.has(key)) results.set(key, read());
   return results.get(key);
 }
 
+const sampleFiles = [...dividedFiles, 'calls', 'scenario-links'];
+const tested = Object.fromEntries(sampleFiles.map((file) => [file, withoutTwins(file)]));
+
 describe.each(releases())('what $name has made', (release) => {
+  const newSamples = (file) => madeBy(release, tested[file]);
   const withBytes = (arg) =>
     arg?.startsWith('files/') ? [arg, readFileSync(join(release.folder, arg), 'base64')] : arg;
 
   it('is in files that Node or the browser checks', () => {
-    const checked = [...dividedFiles, 'calls', 'scenario-links', 'release'].map((file) => `${file}.json`);
+    const checked = [...sampleFiles, 'release'].map((file) => `${file}.json`);
     const files = readdirSync(release.folder).filter((name) => name.endsWith('.json'));
     expect(lacking(files, checked)).toEqual([]);
   });
 
   /** Checks each field that `checked-fields.ts` leaves to Node. One that has no check here fails. */
   function eachSample(file, title, checksOfFields) {
-    const samples = samplesOf(release, file).filter((sample) => checkedInNode(file, sample).length > 0);
+    const samples = newSamples(file).filter((sample) => checkedInNode(file, sample).length > 0);
     it.each(samples)(title, async (sample) => {
       for (const field of checkedInNode(file, sample)) await checksOfFields[field](sample);
     });
@@ -92,7 +97,7 @@ describe.each(releases())('what $name has made', (release) => {
     },
   });
 
-  it.each(samplesOf(release, 'scenario-links'))('opens as a link: %s', async (link, ...expected) => {
+  it.each(newSamples('scenario-links'))('opens as a link: %s', async (link, ...expected) => {
     expect(await once(['place', link], () => placeOf(link))).toEqual(expected);
   });
 
@@ -146,7 +151,7 @@ describe.each(releases())('what $name has made', (release) => {
       expect(await once(['rule', scenario], () => inputsOf(scenario))).toMatchObject(inputs),
   });
 
-  const calls = samplesOf(release, 'calls').map((call) => [call.args.join(' '), call]);
+  const calls = newSamples('calls').map((call) => [call.args.join(' '), call]);
   it.each(calls)('works as a call: %s', async (_, call) => {
     const outcome = await once(['call', call.args.map(withBytes), call.input], () => outcomeOf(call, release.folder));
     const decided = outcome.status === call.status ? {} : call.onceDecided;

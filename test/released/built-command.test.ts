@@ -1,0 +1,24 @@
+// These calls need `lib/` and `dist/`. The long set and `npm run test:released` build both before they start Vitest.
+import { existsSync } from 'node:fs';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { hosted } from '../../scripts/release/hosting';
+import { packed } from '../../scripts/release/packing';
+import { withoutTwins } from '../../scripts/release/twins';
+
+beforeAll(() => {
+  const missing = ['lib/ensemble.js', 'dist/index.html'].filter((file) => !existsSync(file));
+  expect(missing, 'Run npm run build first').toEqual([]);
+});
+
+const callsIn = (file) =>
+  withoutTwins(file).map(({ release, sample }) => [release.name, sample.args.join(' ').slice(0, 60), sample, release]);
+
+describe('the built command answers a call', () => {
+  it.each(callsIn('hosting'))('of %s: %s', async (_name, _line, { args, seen }) => {
+    expect(await hosted(args)).toMatchObject(seen);
+  });
+
+  it.each(callsIn('packs'))('of %s: %s', async (_name, _line, { seen, ...call }, { folder }) => {
+    expect(await packed(call, folder)).toMatchObject(seen);
+  });
+});
