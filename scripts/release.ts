@@ -24,6 +24,9 @@ requireCleanTree('A release must be a commit. Commit or remove these changes fir
 execSync('npm run --silent archive', { stdio: 'inherit' });
 requireCleanTree('The archive has changed, and the release must contain it. Commit it, then run this command again:');
 
+// A zip has the local time of its files.
+process.env.TZ = 'UTC';
+
 // After a failure, half a folder would look like a release.
 const draft = mkdtempSync(join(tmpdir(), 'ensemble-release-'));
 try {
@@ -33,4 +36,4 @@ try {
 } finally {
   rmSync(draft, { recursive: true });
 }
-console.log(`Wrote ${target}. Run npm run test:long, then commit it.`);
+console.log(`Wrote ${target}. Run npm run test:released, then commit it. No other test needs to run again.`);

@@ -13,6 +13,7 @@ import { type Made, writeFullLecture, writeLecture } from './make-lectures';
 import { makePdfLecture, makePdfVote } from './make-pdf-lecture';
 import { makeStudyAids } from './make-study-aids';
 import { downloadOf, readStorage } from './page';
+import { advanceClock } from './repeatable-page';
 import type { CourseSample } from './samples';
 import type { Visit } from './with-page';
 
@@ -123,6 +124,7 @@ async function giveClass(projector: Page, phone: Page, lecture: string): Promise
   const code = await projector.getByTestId('class-code').innerText();
   await phone.goto(`/${room}`);
   const vote = async (key: string, option: Locator, result: string): Promise<void> => {
+    await advanceClock(phone);
     await projector.keyboard.press(key);
     await phone.locator('[data-testid=class-standing][data-standing=none]').waitFor();
     await option.click();

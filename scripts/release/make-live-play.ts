@@ -5,6 +5,7 @@ import { packages } from '../../src/protocols/packages';
 import { showView } from '../show-view';
 import { savedRunsOn } from './make-stored';
 import { sharedLink } from './page';
+import { advanceClock } from './repeatable-page';
 import type { Samples } from './samples';
 import { showsOfLink } from './shows';
 import type { Visit } from './with-page';
@@ -40,9 +41,9 @@ async function pressButtons(page: Page): Promise<Links> {
     await openTab(page, `${protocols[0]}`);
     await toEnd(page);
     // The kill interrupts this write.
-    await page.getByTestId('act-write').click();
+    await pressAct(page, 'write');
     for (const button of ['kill', 'split', 'restore', 'write']) {
-      await page.getByTestId(`act-${button}`).click();
+      await pressAct(page, button);
       await toEnd(page);
     }
     links.push(await shared(page, `${protocols[0]}, buttons`));
@@ -64,7 +65,7 @@ export async function resizeClusters(page: Page): Promise<Links> {
     await page.locator(`[data-testid=size]:not([data-count="${before}"])`).waitFor();
     await page.keyboard.press('Escape');
     await toEnd(page);
-    await page.getByTestId('act-split').click();
+    await pressAct(page, 'split');
     await toEnd(page);
     links.push(await shared(page, `${protocol}, resized`));
   }
@@ -87,11 +88,17 @@ export async function changeNetworks(page: Page): Promise<Links> {
       await page.locator('[data-testid=network][aria-busy=false]').waitFor();
     }
     await toEnd(page);
-    await page.getByTestId(`act-${button}`).click();
+    await pressAct(page, button);
     await toEnd(page);
     links.push(await shared(page, `${protocol}, network`));
   }
   return links;
+}
+
+/** The run with the last act must be the newest of the saved ones. */
+async function pressAct(page: Page, button: string): Promise<void> {
+  await advanceClock(page);
+  await page.getByTestId(`act-${button}`).click();
 }
 
 async function openTab(page: Page, protocol: string): Promise<void> {
@@ -123,6 +130,7 @@ async function editTree(page: Page): Promise<Links> {
 async function typeCommands(page: Page): Promise<Links> {
   await showTree(page);
   const enter = async (line: string): Promise<void> => {
+    await advanceClock(page);
     await page.getByTestId('console-prompt').fill(line);
     await page.keyboard.press('Enter');
     await page.getByTestId('console').getByRole('log').filter({ hasText: line }).waitFor();

@@ -5,7 +5,7 @@ import { languages } from '../../src/engine/i18n/languages';
 import { addressOf } from '../../src/state/page/routes';
 import type { Made } from './make-lectures';
 import { downloadOf, fillStorage, readStorage } from './page';
-import { beforeInterview, interviewFields } from './screens';
+import { interviewFields } from './screens';
 import type { Visit } from './with-page';
 
 /** What a student keeps for an interview: its date and topics, decks for Anki, and links to stops. */
@@ -37,7 +37,6 @@ export async function makeStudyAids(visit: Visit, folder: string): Promise<reado
 
 /** Sets a date, leaves out the first topic, and asks for the rare questions too. */
 export async function planInterview(page: Page): Promise<void> {
-  await page.clock.setFixedTime(beforeInterview);
   await page.goto('/#practise=all');
   const { date, topics } = interviewFields(page);
   await date.fill('2027-01-15');

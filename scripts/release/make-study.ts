@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { downloadOf, gradeRows, questionMarks, readStorage } from './page';
+import { advanceClock } from './repeatable-page';
 import type { StudySample } from './samples';
 import type { Visit } from './with-page';
 
@@ -85,6 +86,7 @@ const mostChoices = 6;
 async function answerTask(page: Page, position: number): Promise<boolean> {
   const button = (name: string) => page.locator(`[data-testid=study-${name}]:enabled:visible`);
   const [end, next, onward, option] = [button('save-answers'), button('next'), button('continue'), button('option')];
+  await advanceClock(page);
   for (let clicks = 0; ; clicks++) {
     await end.or(next).or(onward).or(button('skip')).first().waitFor();
     if ((await end.count()) > 0) return false;

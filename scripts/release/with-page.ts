@@ -4,8 +4,9 @@ import { chromium, type Page } from '@playwright/test';
 import { preview } from 'vite';
 import { attachRelay } from '../../src/features/class/relay/relay';
 import { findBrowser } from '../find-browser.mjs';
+import { makeRepeatable } from './repeatable-page';
 
-/** Gives `use` a page with empty storage. */
+/** Gives `use` a page with empty storage, a fixed clock and seeded ids. */
 export type Visit = <T>(use: (page: Page) => Promise<T>) => Promise<T>;
 
 /** Builds the command and the page, and serves the page with a relay to a browser while `work` runs. */
@@ -15,6 +16,7 @@ export async function withPage<T>(work: (visit: Visit) => Promise<T>): Promise<T
   const browser = await chromium.launch({ args: ['--disable-gpu'], ...(executablePath ? { executablePath } : {}) });
   const server = await preview({ logLevel: 'warn', preview: { host: '127.0.0.1', port: 0 } });
   const stopRelay = attachRelay(server.httpServer as Server);
+  let visits = 0;
   try {
     return await work(async (use) => {
       const page = await browser.newPage({
@@ -22,8 +24,11 @@ export async function withPage<T>(work: (visit: Visit) => Promise<T>): Promise<T
         locale: 'en-US',
         reducedMotion: 'reduce',
         serviceWorkers: 'block',
+        timezoneId: 'UTC',
         viewport: { width: 1440, height: 900 },
       });
+      // The relay finds a room by its secret, so each class needs another one.
+      await makeRepeatable(page, ++visits);
       // The checker can be slow on a busy machine.
       page.setDefaultTimeout(180_000);
       return use(page).finally(() => page.close());
