@@ -1,4 +1,4 @@
-// Finds the slow files, the time of each part and the failed tests in the JSON reports of Vitest and Playwright.
+// Finds the slow files, the time of each part, the number of browser tests and the failed tests in the JSON reports of Vitest and Playwright.
 
 /** @typedef {{ readonly file: string, readonly ms: number }} FileTime */
 /** @typedef {{ readonly testResults: readonly { readonly name: string, readonly status: string }[] }} VitestReport */
@@ -70,6 +70,21 @@ export function failedBrowserFilter(report) {
   if (failed.length === 0) return [];
   const titles = failed.map(({ title }) => title.replaceAll(/[$()*+./?[\\\]^{|}]/g, '\\$&'));
   return [...new Set(failed.map(({ file }) => file)), `--grep=${titles.join('|')}`];
+}
+
+/** A browser test takes seconds, so the gate would grow with every feature and every release. */
+export const mostBrowserTests = 700;
+
+/**
+ * Checks Playwright's list of the tests in all projects.
+ * @type {(list: Suite | null) => { readonly ok: boolean, readonly text: string }}
+ */
+export function checkBrowserTestCount(list) {
+  const count = specsOf(list).flatMap(({ tests }) => tests).length;
+  if (count === 0) return { ok: false, text: 'Playwright lists no tests. Run npx playwright test --list to see why.' };
+  const text = `there are ${count} browser tests, and the limit is ${mostBrowserTests}`;
+  const advice = `Remove at least ${count - mostBrowserTests}: test their logic in Node, or let a new test replace an old one. Do not join unrelated tests. If you have just added a release, set the next version first.`;
+  return count <= mostBrowserTests ? { ok: true, text } : { ok: false, text: `${text}. ${advice}` };
 }
 
 /** @type {(suite: Suite | null) => readonly Spec[]} */

@@ -1,5 +1,12 @@
 import { expect, it } from 'vitest';
-import { browserTimes, failedBrowserFilter, failedUnitFilter, slowestFiles, timesOfParts } from './test-reports.mjs';
+import {
+  browserTimes,
+  checkBrowserTestCount,
+  failedBrowserFilter,
+  failedUnitFilter,
+  slowestFiles,
+  timesOfParts,
+} from './test-reports.mjs';
 
 const spec = (file, title, ok, duration) => ({ file, title, ok, tests: [{ results: [{ duration }] }] });
 const report = {
@@ -28,6 +35,18 @@ it('each part has the sum of its files, and says if that is over its budget', ()
     expect.stringMatching(/^ +500\.0 of \d+ min +browser tests \(over budget\)$/),
     expect.stringMatching(/^ +1\.5 of \d+ min +releases$/),
   ]);
+});
+
+it('there can be 700 browser tests in all files and projects, and no more', () => {
+  const listOf = (count) => ({
+    suites: [...report.suites, { specs: [{ tests: [{}, {}] }, ...Array(count - 5).fill({ tests: [{}] })] }],
+  });
+  expect(checkBrowserTestCount(listOf(700)).ok).toBe(true);
+  expect(checkBrowserTestCount(listOf(701))).toEqual({
+    ok: false,
+    text: expect.stringMatching(/701 browser tests.*Remove at least 1: test their logic in Node/),
+  });
+  expect(checkBrowserTestCount(null).ok).toBe(false);
 });
 
 it('a filter selects only what has failed', () => {

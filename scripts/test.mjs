@@ -18,7 +18,14 @@ import { countPlaywright, countVitest } from './count-tests.mjs';
 import { ensureDependencies, projectRoot } from './dependencies.mjs';
 import { browserVariable, ensureBrowser } from './find-browser.mjs';
 import { runStage, stopStagesOnInterrupt } from './run-stage.mjs';
-import { browserTimes, failedBrowserFilter, failedUnitFilter, slowestFiles, timesOfParts } from './test-reports.mjs';
+import {
+  browserTimes,
+  checkBrowserTestCount,
+  failedBrowserFilter,
+  failedUnitFilter,
+  slowestFiles,
+  timesOfParts,
+} from './test-reports.mjs';
 import { withoutPassedTests } from './without-passed-tests.mjs';
 
 /** @typedef {import('./count-tests.mjs').Count} Count */
@@ -53,7 +60,7 @@ function wholeSet() {
   if (set === 'released')
     return { build: [], 'browser tests': ['e2e/released.spec.ts'], 'unit tests': ['test/released/'] };
   const tests = { build: [], 'browser tests': [], 'unit tests': [] };
-  return set === 'quick' ? { lint: [], 'type check': [], ...tests } : tests;
+  return set === 'quick' ? { lint: [], 'type check': [], ...tests } : { 'number of browser tests': [], ...tests };
 }
 
 /**
@@ -90,6 +97,7 @@ async function runAll(browser) {
     ifPlanned('type check', () => runCheck('typescript/bin/tsc', ['--noEmit', '-p', 'tsconfig.json'])),
     built,
     built.then(() => ifPlanned('browser tests', (filter) => runPlaywright(browser, filter))),
+    built.then(() => ifPlanned('number of browser tests', countBrowserTests)),
     // Some long unit tests call the built command.
     (project === 'long' ? built : Promise.resolve()).then(() => ifPlanned('unit tests', runVitest)),
   ]);
@@ -193,6 +201,23 @@ async function runPlaywright(browser, filter) {
   });
   const report = readJson(reportFile);
   return { ...countPlaywright(report, ok), failedFilter: failedBrowserFilter(report), times: browserTimes(report) };
+}
+
+/**
+ * Lists the tests of both sets, without running them.
+ * @type {() => Promise<Count>}
+ */
+async function countBrowserTests() {
+  const listFile = join(results, 'e2e-list.json');
+  rmSync(listFile, { force: true });
+  const isListed = await runStage([tool('playwright/cli.js'), 'test', '--list', '--reporter=json'], {
+    env: { PLAYWRIGHT_JSON_OUTPUT_FILE: listFile },
+    // It would print the title of every test.
+    print: () => undefined,
+  });
+  const { ok, text } = checkBrowserTestCount(isListed ? readJson(listFile) : null);
+  say(text);
+  return oneCheck(ok);
 }
 
 /** @type {(text: string) => void} */

@@ -4,7 +4,8 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { folderWith } from '../src/cli/folder-fixture';
 
-it('runs the other stages if it can get no browser', () => {
+/** Runs the script in a project whose tools only pretend to work. */
+function runWith(files, ...args) {
   const project = folderWith({
     'package.json': '{"engines": {"node": ">=20"}}',
     'package-lock.json': '{}',
@@ -14,11 +15,37 @@ it('runs the other stages if it can get no browser', () => {
     'node_modules/vite/bin/vite.js': 'console.log("Vite ran"); process.exitCode = 1;',
     'node_modules/vitest/vitest.mjs': 'console.log("Vitest ran");',
     'scripts/find-browser.mjs': 'export const browserVariable = "BROWSER", ensureBrowser = async () => null;',
+    ...files,
   });
   cpSync(import.meta.dirname, join(project, 'scripts'), { recursive: true, force: false });
-  const { status, stdout } = spawnSync(process.execPath, [join(project, 'scripts/test.mjs')], { encoding: 'utf8' });
+  return spawnSync(process.execPath, [join(project, 'scripts/test.mjs'), ...args], { encoding: 'utf8' });
+}
+
+it('runs the other stages if it can get no browser', () => {
+  const { status, stdout } = runWith({});
   for (const line of ['lint: 1 passed', 'type check: 1 passed', 'Vite ran', 'Vitest ran'])
     expect(stdout).toContain(line);
   expect(stdout).toContain('browser tests: 0 passed, 1 failed');
   expect(status).toBe(1);
+});
+
+it('fails the long set if Playwright lists too many tests', () => {
+  const list = JSON.stringify({ specs: [{ tests: Array(701).fill(0) }] });
+  const playwright = `require('fs').writeFileSync(process.env.PLAYWRIGHT_JSON_OUTPUT_FILE, '${list}');`;
+  const { stdout } = runWith({ 'node_modules/playwright/cli.js': playwright }, 'long');
+  expect(stdout).toMatch(/there are 701 browser tests.*\n.*number of browser tests: 0 passed, 1 failed/);
+});
+
+it('runs only the tests of released samples after a release, and builds first', () => {
+  const printArguments = 'console.log(process.argv.slice(2, 5).join(" "));';
+  const { stdout } = runWith(
+    {
+      'node_modules/vitest/vitest.mjs': printArguments,
+      'node_modules/playwright/cli.js': printArguments,
+      'scripts/find-browser.mjs': 'export const browserVariable = "BROWSER", ensureBrowser = async () => "chromium";',
+    },
+    'released',
+  );
+  expect(stdout).toMatch(/build: .*run test\/released\/ --project=long\*/s);
+  expect(stdout).toContain('test e2e/released.spec.ts --project=long*');
 });
