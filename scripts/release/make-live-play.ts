@@ -5,7 +5,7 @@ import { packages } from '../../src/protocols/packages';
 import { showView } from '../show-view';
 import { savedRunsOn } from './make-stored';
 import { sharedLink } from './page';
-import { advanceClock } from './repeatable-page';
+import { advanceClock, holdPlayback } from './repeatable-page';
 import type { Samples } from './samples';
 import { showsOfLink } from './shows';
 import type { Visit } from './with-page';
@@ -26,6 +26,7 @@ export async function makeLivePlay(
   const saved: Samples['saved-runs'][] = [];
   for (const [name, play] of Object.entries(plays))
     await visit(async (page) => {
+      await holdPlayback(page);
       await page.goto('/');
       await page.locator('html[data-kept]').waitFor();
       const played = await play(page);
@@ -41,9 +42,9 @@ async function pressButtons(page: Page): Promise<Links> {
     await openTab(page, `${protocols[0]}`);
     await toEnd(page);
     // The kill interrupts this write.
-    await pressAct(page, 'write');
+    await page.getByTestId('act-write').click();
     for (const button of ['kill', 'split', 'restore', 'write']) {
-      await pressAct(page, button);
+      await page.getByTestId(`act-${button}`).click();
       await toEnd(page);
     }
     links.push(await shared(page, `${protocols[0]}, buttons`));
@@ -61,11 +62,12 @@ export async function resizeClusters(page: Page): Promise<Links> {
   })) {
     await openTab(page, protocol);
     const before = await (await showInHeader(page, 'size')).getAttribute('data-count');
+    await leaveRun(page);
     await page.getByTestId(`size-${button}`).click();
     await page.locator(`[data-testid=size]:not([data-count="${before}"])`).waitFor();
     await page.keyboard.press('Escape');
     await toEnd(page);
-    await pressAct(page, 'split');
+    await page.getByTestId('act-split').click();
     await toEnd(page);
     links.push(await shared(page, `${protocol}, resized`));
   }
@@ -84,25 +86,27 @@ export async function changeNetworks(page: Page): Promise<Links> {
     await openTab(page, protocol);
     await showView(page, 'network');
     for (const choice of [`preset-${preset}`, 'loss-10']) {
+      await leaveRun(page);
       await page.getByTestId(choice).click();
       await page.locator('[data-testid=network][aria-busy=false]').waitFor();
     }
     await toEnd(page);
-    await pressAct(page, button);
+    await page.getByTestId(`act-${button}`).click();
     await toEnd(page);
     links.push(await shared(page, `${protocol}, network`));
   }
   return links;
 }
 
-/** The run with the last act must be the newest of the saved ones. */
-async function pressAct(page: Page, button: string): Promise<void> {
+/** The next run must be saved later than the one that it replaces. */
+async function leaveRun(page: Page): Promise<void> {
+  await page.locator('html[data-kept]').waitFor();
   await advanceClock(page);
-  await page.getByTestId(`act-${button}`).click();
 }
 
 async function openTab(page: Page, protocol: string): Promise<void> {
   const tab = page.getByTestId(`protocol-${protocol}`);
+  await leaveRun(page);
   await tab.click();
   await tab.and(page.locator('[aria-current=true]')).waitFor();
 }
@@ -130,7 +134,6 @@ async function editTree(page: Page): Promise<Links> {
 async function typeCommands(page: Page): Promise<Links> {
   await showTree(page);
   const enter = async (line: string): Promise<void> => {
-    await advanceClock(page);
     await page.getByTestId('console-prompt').fill(line);
     await page.keyboard.press('Enter');
     await page.getByTestId('console').getByRole('log').filter({ hasText: line }).waitFor();

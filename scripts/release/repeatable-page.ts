@@ -14,6 +14,14 @@ export async function makeRepeatable(page: Page, seed: number): Promise<void> {
 /** Call this before a step whose stored time must be later than that of the step before. */
 export const advanceClock = (page: Page): Promise<void> => page.evaluate('advanceClock()');
 
+/** No time passes between two frames. Otherwise a run plays on between two clicks, and an act gets another instant each time. */
+export async function holdPlayback(page: Page): Promise<void> {
+  await page.addInitScript(`{
+    const request = requestAnimationFrame;
+    window.requestAnimationFrame = (callback) => request(() => callback(0));
+  }`);
+}
+
 const scriptFor = (startMs: number, seed: number): string => `if (location.protocol === 'http:') {
   let seconds;
   window.advanceClock = () => {
