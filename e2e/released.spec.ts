@@ -142,7 +142,7 @@ const studyChecks = (release) =>
         if (files) await page.getByTestId('study-open').setInputFiles(files.map((file) => join(release.folder, file)));
         for (const text of words) await expect(page.getByTestId('study')).toContainText(text);
         if (marks) await expect.poll(() => questionMarks(page)).toMatchObject(marks);
-        if (grades) await expect.poll(() => gradeRows(page)).toEqual(grades);
+        if (grades) await expect.poll(() => gradeRows(page), patiently).toEqual(grades);
         if (gradebook) expect(await gradebookOn(page)).toBe(gradebook);
       },
     }),
