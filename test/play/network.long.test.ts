@@ -7,6 +7,7 @@ import { currentTrace } from '../../src/engine/runs/selectors';
 import { perform } from '../../src/engine/scenario/play';
 import { reopen } from '../../src/engine/sharing/reopen';
 import { savedRunOf } from '../../src/engine/sharing/save-run';
+import { pickFields } from '../../src/protocols/shared/pick-fields';
 import { createPage } from '../../src/state/page/create-page';
 import { playAlone } from '../../src/state/page/open-tab';
 import { chooseVariant, resize } from '../../src/state/page/resize';
@@ -57,7 +58,13 @@ describe('a preset', () => {
     ['main-job', 'world', { latency: '75ms..150ms' }, undefined],
   ])('scales the timeouts of %s for %s', (id, preset, timing, times) => {
     const { fields } = clusterWithPreset(sourceNamed(id), entries, preset).parts;
-    const { reads, backOff, prepares, ...config } = fields.config ?? {};
+    const config = pickFields(fields.config, [
+      'heartbeat',
+      'electionTimeout',
+      'heartbeatsWait',
+      'patience',
+      'tickTime',
+    ]);
     expect([fields.timing, config]).toEqual([timing, times ?? {}]);
   });
 

@@ -6,8 +6,15 @@ import type { TimeSettings } from './time-settings';
 export interface Sizing<P extends ProtocolTypes> {
   /** Without it, the cluster has only one size. */
   sizeOf?(setup: Setup<P>): ClusterSize;
-  /** What another size takes over from a setup, as `Dialect.writeSetup` has written it. */
-  resized(written: Readonly<Record<string, unknown>>): Resized;
+  /**
+   * What another size takes over from a setup, as `Dialect.writeSetup` has written it: the variant and the other roles. It has no
+   * switch, no time, no non-voters, and nothing that depends on the size or can keep a cluster from working.
+   */
+  resized(written: SetupFields): SetupFields;
+  /** The keys of `config` that another network must add to the written ones, because their defaults follow a time. */
+  pinned?(setup: Setup<P>): object;
+  /** The commands that a new cluster runs, each once it is idle. The last is a request that succeeds at every size. */
+  firstActs(setup: Setup<P>): readonly string[];
   readonly times: TimeSettings<P>;
   readonly nonVoters?: NonVoters<P>;
   readonly switches?: readonly VariantSwitch<P>[];
@@ -50,11 +57,7 @@ export interface ClusterSize {
   readonly count: number;
 }
 
-export interface Resized {
-  /** The variant and the other roles, but no switch, no time, no non-voters, and nothing that depends on the size or can keep a cluster from working. */
-  readonly fields: { readonly config?: object; readonly [key: string]: unknown };
-  /** The processes that start once the others are at rest. */
-  readonly joiners?: readonly string[];
-  /** A command that succeeds at every size. */
-  readonly request: string;
+export interface SetupFields {
+  readonly config?: object;
+  readonly [key: string]: unknown;
 }

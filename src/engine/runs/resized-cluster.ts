@@ -1,6 +1,8 @@
 import type { ProtocolEntry } from '../contract/entry';
+import type { SetupFields, Sizing } from '../contract/sizing';
 import type { LanguageTag } from '../i18n/languages';
 import { assert } from '../kernel/assert';
+import type { ProtocolTypes } from '../kernel/protocol';
 import { readParts } from '../scenario/script';
 import type { Cluster } from './before-joins';
 import { asRead } from './front-matter-text';
@@ -31,16 +33,53 @@ export function nextSize(count: number, way: -1 | 1): number | null {
   return Math.sign(next - count) === way ? next : null;
 }
 
-/** Like the run of a tab: a cluster without a fault that opens before its one request. */
+/**
+ * Like the run of a tab: a cluster without a fault and with empty disks, which opens before its one request.
+ * A change of only the network keeps the rest of the setup. Any other change keeps what fits every size.
+ */
 export function resizedCluster(cluster: Cluster, change: ClusterChange): ScenarioSource {
-  const { entry, setup } = cluster;
+  const { entry } = cluster;
   const { protocol, dialect, sizing } = entry;
   assert(sizing !== undefined, 'only a protocol with a sizing offers other sizes');
-  const old = sizing.sizeOf?.(setup);
-  const size = old && { of: old.of, count: change.count ?? clampSize(old.count) };
-  const network = changedNetwork(cluster, change.network);
+  const { network: networkChange, ...others } = change;
+  const keepsSetup = networkChange !== undefined && Object.keys(others).length === 0;
+  const { config: kept, ...rest } = keepsSetup ? keptFields(cluster, sizing) : resizedFields(cluster, sizing, change);
+  const network = changedNetwork(cluster, networkChange);
   const { timing, config: times } = networkFields(entry, network);
+  const config = { ...kept, ...times };
+  const fields = asRead({
+    ...rest,
+    // The text of a scenario cannot have an empty map here.
+    ...(Object.keys(timing).length > 0 && { timing }),
+    ...(Object.keys(config).length > 0 && { config }),
+  });
+  const setup = dialect.readSetup(fields);
+  assert(setup.ok, 'a new cluster has a valid setup');
+  const acts = sizing.firstActs(setup.value);
+  const source: ScenarioSource = {
+    id: resizedId,
+    parts: {
+      fields: { title: titleOf(setup.value, sizing), protocol: protocol.id, opens: String(acts.length), ...fields },
+      firstLine: 1,
+      lines: ['run settled', ...acts.flatMap((act) => [act, 'run settled'])],
+    },
+  };
+  // The user's own rules and settings can keep a cluster from working on any network.
+  return !keepsSetup && isDefaultNetwork(entry, network) ? source : playablePart(source, entry);
+}
+
+/** The whole setup, except how it starts and its network. */
+function keptFields({ entry, setup }: Cluster, { times, pinned }: Sizing<ProtocolTypes>): SetupFields {
+  const { start: _start, disks: _disks, timing: _timing, config, ...fields } = entry.dialect.writeSetup(setup);
+  const networkKeys = [...times.rows, times.diskSwitch].map((setting) => setting?.key);
+  const kept = Object.entries(Object(config)).filter(([key]) => !networkKeys.includes(key));
+  return { ...fields, config: { ...Object.fromEntries(kept), ...pinned?.(setup) } };
+}
+
+/** The choices of the menu Cluster, without the network. */
+function resizedFields({ entry, setup }: Cluster, sizing: Sizing<ProtocolTypes>, change: ClusterChange): SetupFields {
   const { nonVoters, switches = [], choice } = sizing;
+  const size = sizing.sizeOf?.(setup);
   const chosen = choice && change.chosen !== undefined && { [choice.key]: change.chosen };
   const needed = choice?.needs[change.chosen ?? ''];
   const turnedOn = switches
@@ -49,35 +88,13 @@ export function resizedCluster(cluster: Cluster, change: ClusterChange): Scenari
   const extra = turnedOn.some(({ excludesNonVoters }) => excludesNonVoters)
     ? 0
     : Math.min(mostNonVoters, change.nonVoters ?? nonVoters?.countIn(setup) ?? 0);
-  const others = nonVoters && extra > 0 ? { of: nonVoters.of, count: extra } : null;
-  const { fields, joiners = [], request } = sizing.resized(dialect.writeSetup(setup));
-  const { config: kept, ...roles } = fields;
-  const config = {
-    ...kept,
-    ...chosen,
-    ...times,
-    ...Object.fromEntries(turnedOn.map(({ key, value }) => [key, value])),
+  const { config, ...roles } = sizing.resized(entry.dialect.writeSetup(setup));
+  return {
+    ...roles,
+    ...(size && { [size.of]: change.count ?? clampSize(size.count) }),
+    ...(nonVoters && extra > 0 && { [nonVoters.of]: extra }),
+    config: { ...config, ...chosen, ...Object.fromEntries(turnedOn.map(({ key, value }) => [key, value])) },
   };
-  const acts = [...joiners.map((name) => `start ${name}`), request];
-  const source: ScenarioSource = {
-    id: resizedId,
-    parts: {
-      fields: asRead({
-        title: titleOf([size ?? { of: 'services', count: setup.processes.length }, ...(others ? [others] : [])]),
-        protocol: protocol.id,
-        opens: acts.length,
-        ...roles,
-        ...(size && { [size.of]: size.count }),
-        ...(others && { [others.of]: others.count }),
-        // The text of a scenario cannot have an empty map here.
-        ...(Object.keys(timing).length > 0 && { timing }),
-        ...(Object.keys(config).length > 0 && { config }),
-      }),
-      firstLine: 1,
-      lines: ['run settled', ...acts.flatMap((act) => [act, 'run settled'])],
-    },
-  };
-  return isDefaultNetwork(entry, network) ? source : playablePart(source, entry);
 }
 
 /** What the view Network starts when the user chooses a preset and a loss in the run of a tab. */
@@ -111,7 +128,15 @@ interface Members {
 }
 
 /** A scenario has its title in every language, but the page has loaded the texts of only one. */
-const titleOf = (members: readonly Members[]): Readonly<Record<LanguageTag, string>> => ({
-  en: `A cluster with ${members.map(({ of, count }) => `${count} ${count === 1 ? of.slice(0, -1) : of}`).join(' and ')}`,
-  'zh-CN': `${members.map(({ of, count }) => `${count} ${chineseNames[of]}`).join('加 ')}的集群`,
-});
+function titleOf(
+  setup: Cluster['setup'],
+  { sizeOf, nonVoters }: Sizing<ProtocolTypes>,
+): Readonly<Record<LanguageTag, string>> {
+  const size: Members = sizeOf?.(setup) ?? { of: 'services', count: setup.processes.length };
+  const others = nonVoters ? [{ of: nonVoters.of, count: nonVoters.countIn(setup) }] : [];
+  const members = [size, ...others].filter(({ count }) => count > 0);
+  return {
+    en: `A cluster with ${members.map(({ of, count }) => `${count} ${count === 1 ? of.slice(0, -1) : of}`).join(' and ')}`,
+    'zh-CN': `${members.map(({ of, count }) => `${count} ${chineseNames[of]}`).join('加 ')}的集群`,
+  };
+}

@@ -5,9 +5,7 @@ import { times } from './times';
 
 export const sizing: Sizing<AtomicCommit> = {
   sizeOf: ({ config }) => ({ of: 'participants', count: config.participants.length }),
-  resized: ({ config }) => ({
-    fields: { config: pickFields(config, ['variant', 'cooperation']) },
-    request: 'C transfer 10 from P1',
-  }),
+  resized: ({ config }) => ({ config: pickFields(config, ['variant', 'cooperation']) }),
+  firstActs: () => ['C transfer 10 from P1'],
   times,
 };

@@ -1,4 +1,4 @@
-import type { Resized, Sizing } from '../../../engine/contract/sizing';
+import type { SetupFields, Sizing } from '../../../engine/contract/sizing';
 import { pickFields } from '../../shared/pick-fields';
 import type { PaxosCommit } from '../model/commit/state';
 import type { FastPaxos } from '../model/fast/state';
@@ -15,7 +15,8 @@ export const multiSizing: Sizing<MultiPaxos> = {
 
 export const commitSizing: Sizing<PaxosCommit> = {
   sizeOf: ({ config }) => ({ of: 'acceptors', count: config.acceptors.length }),
-  resized: (written) => ({ fields: keptFields(written, ['voteTo', 'direct']), request: 'P1 transfer 10' }),
+  resized: (written) => keptFields(written, ['voteTo', 'direct']),
+  firstActs: () => ['P1 transfer 10'],
   times: commitTimes,
 };
 
@@ -28,18 +29,13 @@ function sizingOf<P extends Paxos | FastPaxos | MultiPaxos>(
       of: processes.some(({ kind }) => kind === 'server') ? 'servers' : 'acceptors',
       count: config.acceptors.length,
     }),
-    resized: (written) => ({
-      fields: keptFields(written, settings),
-      request: `${proposer ?? ('servers' in written ? 'S1' : 'P1')} propose x`,
-    }),
+    resized: (written) => keptFields(written, settings),
+    firstActs: ({ processes }) => [`${proposer ?? processes[0]?.name} propose x`],
   };
 }
 
 /** Quorums that are given in numbers fit only one size, and `small` ones are unsafe. */
-const keptFields = (
-  { quorums, config, ...roles }: Readonly<Record<string, unknown>>,
-  settings: readonly string[],
-): Resized['fields'] => ({
+const keptFields = ({ quorums, config, ...roles }: SetupFields, settings: readonly string[]): SetupFields => ({
   ...pickFields(roles, ['proposers', 'learners', 'participants']),
   ...(typeof quorums === 'string' && quorums !== 'small' && { quorums }),
   // A smaller cluster can lack the server that was the main proposer.

@@ -18,9 +18,7 @@ export const sizing: Sizing<Raft> = {
     needs: { lease: 'checkQuorum' },
     valueIn: ({ config }) => config.reads,
   },
-  resized: ({ config }) => ({
-    fields: { config: pickFields(config, ['reads', 'backOff']) },
-    request: 'leader set x 1',
-  }),
+  resized: ({ config }) => ({ config: pickFields(config, ['reads', 'backOff']) }),
+  firstActs: () => ['leader set x 1'],
   times,
 };

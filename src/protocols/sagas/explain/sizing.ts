@@ -5,7 +5,8 @@ import { settings } from './setup';
 
 /** A shop always has its three services. */
 export const sizing: Sizing<Shop> = {
-  resized: () => ({ fields: {}, request: 'O order 2' }),
+  resized: () => ({}),
+  firstActs: () => ['O order 2'],
   times: {
     rows: timeRows(settings),
     notes: (network) => [waitNote('timeout', 'answer', longestMs(network, { messages: 2, writes: 1 }))],

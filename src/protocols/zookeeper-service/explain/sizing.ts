@@ -3,8 +3,9 @@ import { isRecord } from '../../shared/fields';
 import { pickFields } from '../../shared/pick-fields';
 import { times } from '../../zookeeper/explain/times';
 import { defaultFeatures, type Service } from '../model/state';
+import { numbersFor } from './dialect/setup-reader';
 
-/** The clients keep their names, but can connect to any server. Those that have joined later do so again. */
+/** At another size, the clients keep their names, but can connect to any server. Those that have joined later do so again. */
 export const sizing: Sizing<Service> = {
   sizeOf: ({ config }) => ({ of: 'servers', count: config.voters.length }),
   nonVoters: { of: 'observers', state: 'observing', countIn: ({ config }) => config.observers.length },
@@ -12,15 +13,21 @@ export const sizing: Sizing<Service> = {
     const named = Object.entries(isRecord(clients) ? clients : {}).map(
       ([name, options]) => [name, pickFields(options, ['role', 'start', 'timeout', 'readOnly'])] as const,
     );
-    const writer = Number(clients) > 0 ? 'C1' : (named.find(([, { role }]) => role === undefined)?.[0] ?? 'S1');
     return {
-      fields: {
-        clients: isRecord(clients) ? Object.fromEntries(named) : clients,
-        config: pickFields(config, ['variant', 'syncRule', ...Object.keys(defaultFeatures)]),
-      },
-      joiners: named.filter(([, { start }]) => start === 'later').map(([name]) => name),
-      request: `${writer} create /hello "world"`,
+      clients: isRecord(clients) ? Object.fromEntries(named) : clients,
+      config: pickFields(config, ['variant', 'syncRule', ...Object.keys(defaultFeatures)]),
     };
+  },
+  // If only one of these limits followed the tick, it could pass the other.
+  pinned: ({ config: { tickTime, minSessionTimeout, maxSessionTimeout } }) => {
+    const { minSessionTimeout: min, maxSessionTimeout: max } = numbersFor(tickTime);
+    const areDefaults = minSessionTimeout === min.initial && maxSessionTimeout === max.initial;
+    return areDefaults ? {} : { minSessionTimeout, maxSessionTimeout };
+  },
+  firstActs: ({ config: { clients }, processes }) => {
+    const writer = clients.find(({ role }) => role === undefined) ?? processes[0];
+    const joiners = clients.filter(({ start }) => start === 'later');
+    return [...joiners.map(({ name }) => `start ${name}`), `${writer?.name} create /hello "world"`];
   },
   times,
 };

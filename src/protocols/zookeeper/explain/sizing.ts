@@ -15,9 +15,7 @@ export const sizing: Sizing<ZooKeeper> = {
       isOn: ({ config }) => config.variant === 'paper',
     },
   ],
-  resized: ({ config }) => ({
-    fields: { config: pickFields(config, ['syncRule']) },
-    request: 'S1 create /hello "world"',
-  }),
+  resized: ({ config }) => ({ config: pickFields(config, ['syncRule']) }),
+  firstActs: ({ processes }) => [`${processes[0]?.name} create /hello "world"`],
   times,
 };
