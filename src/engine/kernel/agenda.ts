@@ -105,6 +105,17 @@ export function unordered<P extends ProtocolTypes>(agenda: Agenda<P>): AgendaIte
   return found;
 }
 
+/** Whether any entry passes the test. It stops at the first one, so it is fast if many do. */
+export function hasEntry<P extends ProtocolTypes>(agenda: Agenda<P>, test: (item: AgendaItem<P>) => boolean): boolean {
+  const open: Heap<AgendaItem<P>>[] = agenda === null ? [] : [agenda];
+  for (let node = open.pop(); node !== undefined; node = open.pop()) {
+    if (test(node.item)) return true;
+    if (node.left !== null) open.push(node.left);
+    if (node.right !== null) open.push(node.right);
+  }
+  return false;
+}
+
 /** All entries, ordered by time. This is slow, because it sorts the whole agenda. Do not use it in every step. */
 export const entries = <P extends ProtocolTypes>(agenda: Agenda<P>): AgendaItem<P>[] =>
   unordered(agenda).sort((a, b) => a.at - b.at || a.id - b.id);

@@ -2,7 +2,7 @@ import type { AgendaItem } from '../../../../engine/kernel/agenda';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import type { Trace } from '../../../../engine/kernel/trace';
 import { positionOf, processOf, type Running, type World } from '../../../../engine/kernel/world';
-import { upcoming } from '../../../shared/upcoming';
+import { hasUpcoming } from '../../../shared/upcoming';
 import { isQuorum, isVoter } from '../../model/quorum-verifier';
 import type { ServerContext, ZooKeeper } from '../../model/state';
 import { contextOf, placeOf, type Server } from '../ensemble';
@@ -70,7 +70,7 @@ function reaches(world: World<ZooKeeper>, a: ProcessId, b: ProcessId): boolean {
 
 /** Whether messages are in flight that change something, connections change, or servers are about to boot. */
 function isAnythingUnderWay(world: World<ZooKeeper>): boolean {
-  return upcoming(world).some((item) => {
+  return hasUpcoming(world, (item) => {
     switch (item.type) {
       case 'arrive':
         return !isIdle(world, item);
