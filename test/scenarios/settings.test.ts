@@ -2,13 +2,20 @@ import { describe, expect, it } from 'vitest';
 import { loadOffers } from '../../src/app/protocol-parts';
 import { entries } from '../../src/cli/entries';
 import { fieldKey } from '../../src/engine/contract/setup-form';
+import { createTranslator } from '../../src/engine/i18n/translator';
 import { inline } from '../../src/engine/runs/front-matter-text';
+import { networkFields, networkOf, presetNetwork } from '../../src/engine/runs/network';
+import { clusterOf } from '../../src/engine/runs/resized-cluster';
 import { fieldsOf } from '../../src/engine/runs/start/cluster-draft';
 import { answersOf, freshDraft, readSettings, withAnswers } from '../../src/engine/runs/start/draft';
+import { settings as raftSettings } from '../../src/protocols/raft/explain/dialect/setup-reader';
+import { readSettings as readTable, wholeMs, writeSettings } from '../../src/protocols/shared/settings';
+import { timeRows } from '../../src/protocols/shared/time-rows';
 import { answersFor, readChanged } from '../../src/state/page/compare/second-run';
 import { createPlayer } from '../../src/state/player/create-player';
 import { stillClock } from '../../src/state/player/player-fixture';
 import { sourceOf } from '../../src/state/player/source-fixture';
+import { hintOf, slidersOf } from '../../src/ui/views/network/sliders';
 
 const offers = await loadOffers({ entries });
 const offerOf = (protocol) => offers.find(({ entry }) => entry.protocol.id === protocol);
@@ -48,6 +55,49 @@ it.each([
 ])('%s writes its settings in a fixed order and spelling', (protocol, text) => {
   const reversed = Object.fromEntries(Object.entries(configIn(text)).reverse());
   expect(inline(rewritten(protocol, reversed))).toBe(`{ ${text} }`);
+});
+
+// Nor must these. A new row is no reason to change them.
+it.each([
+  ['zookeeper', ''],
+  ['zookeeper-service', ''],
+  ['raft', 'heartbeat electionTimeout backOff batch preVote checkQuorum reads catchUp snapshotAfter sessions'],
+  ['paxos', 'told patience main ahead timeout'],
+  ['multi-paxos', 'heartbeat patience prepares'],
+  ['fast-paxos', 'fast recovery patience timeout'],
+  ['paxos-commit', 'voteTo direct timeout'],
+  ['three-phase-commit', 'variant'],
+  ['saga', 'stock balance price timeout'],
+])('%s writes only these settings with their defaults: %s', (protocol, keys) => {
+  expect(Object.keys(rewritten(protocol, {}) ?? {}).join(' ')).toBe(keys);
+});
+
+describe('a new timeout in a table', () => {
+  const settings = { ...raftSettings, transferTimeout: wholeMs('timeout', { from: 1, to: 60_000, initial: 300 }) };
+  const written = (table, config) => writeSettings(table, readTable({ value: config, path: [], problems: [] }, table));
+
+  it('is written only if it is set', () => {
+    expect(JSON.stringify(written(settings, {}))).toBe(JSON.stringify(written(raftSettings, {})));
+    expect(written(settings, { transferTimeout: '1s' })).toEqual({ ...written(settings, {}), transferTimeout: 1000 });
+  });
+
+  it('gets a slider with a hint, which follows the presets', () => {
+    const { entry: raft, setup } = clusterOf(sourceOf('test', '---\nprotocol: raft\n---\n'), entries);
+    const entry = { ...raft, sizing: { ...raft.sizing, times: { ...raft.sizing.times, rows: timeRows(settings) } } };
+    const slider = slidersOf({ entry, setup }, presetNetwork(entry, 'world')).at(-1);
+    expect(slider).toMatchObject({ key: 'transferTimeout', value: [4200, 4200] });
+    expect(hintOf(slider, createTranslator('en'))).toEqual(['A process waits this long before it gives up.']);
+    expect(networkFields(entry, slider.withValue([9, 9])).config.transferTimeout).toBe(9);
+  });
+});
+
+it('only the variant of 3PC that has a termination timeout gets its slider', () => {
+  const hasSlider = (fields) => {
+    const cluster = clusterOf(sourceOf('test', `---\n{${fields}}\n---\n`), entries);
+    return slidersOf(cluster, networkOf(cluster)).some(({ key }) => key === 'terminationTimeout');
+  };
+  const variants = ['2PC', '3PC, config: {variant: book}', '3PC, config: {variant: skeen}'];
+  expect(variants.map((each) => hasSlider(`protocol: ${each}`))).toEqual([false, false, true]);
 });
 
 it('Multi-Paxos reads what it has written for a heartbeat that is too long for the default patience', () => {
@@ -93,24 +143,24 @@ describe('a time', () => {
 });
 
 describe('the form', () => {
-  const voting = 'requestTimeout voteTimeout ackTimeout decisionTimeout';
-
-  it.each([
-    ['zookeeper', 'initLimit syncLimit', 'tickTime'],
-    ['zookeeper-service', 'initLimit syncLimit minSessionTimeout maxSessionTimeout', 'tickTime checkInterval'],
-    ['raft', 'electionTimeout', 'heartbeat'],
-    ['paxos', 'timeout', ''],
-    ['multi-paxos', 'patience', 'heartbeat'],
-    ['fast-paxos', 'timeout', ''],
-    ['paxos-commit', 'timeout', ''],
-    ['two-phase-commit', voting, ''],
-    ['three-phase-commit', `${voting} terminationTimeout`, ''],
-    ['saga', 'timeout', ''],
-  ])('of %s has all its timeouts and intervals', (protocol, timeouts, intervals) => {
-    const keys = (role) =>
-      fieldsOf(offerOf(protocol).form).flatMap((field) => (field.role === role ? field.path[1] : []));
-    expect([keys('timeout').join(' '), keys('interval').join(' ')]).toEqual([timeouts, intervals]);
-  });
+  it.each(offers.map((offer) => [offer.entry.protocol.id, offer]))(
+    'of %s has the same times as the view Network, except those that have no slider on purpose',
+    (id, { entry, form }) => {
+      const roles = (times) => Object.fromEntries(times.map(({ key, path, role }) => [key ?? path[1], role]));
+      const { minSessionTimeout, maxSessionTimeout, checkInterval, ...fields } = roles(
+        fieldsOf(form).filter(({ kind }) => kind === 'time'),
+      );
+      // Only 3PC has a termination protocol with a timeout.
+      const rows = entry.sizing.times.rows.filter(
+        ({ key }) => id !== 'two-phase-commit' || key !== 'terminationTimeout',
+      );
+      expect(fields).toEqual(roles(rows));
+      expect(Object.values(fields)).toContain('timeout');
+      expect([minSessionTimeout, maxSessionTimeout, checkInterval].join(' ').trim()).toBe(
+        id === 'zookeeper-service' ? 'timeout timeout interval' : '',
+      );
+    },
+  );
 
   it.each(offers.map((offer) => [offer.entry.protocol.id, offer]))(
     'of %s takes a unit, except for ticks',

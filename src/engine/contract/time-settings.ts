@@ -30,9 +30,12 @@ export interface TimeSetting extends TimeShape {
 
 /** The settings of a protocol that have to fit its network and its disks. */
 export interface TimeSettings<P extends ProtocolTypes> {
+  /** Each gets a slider. */
   readonly rows: readonly TimeSetting[];
-  /** The rows that matter in this variant, in the order in which the page shows them. */
+  /** The hints and shaded parts of some rows. Their sliders come first, in this order. */
   notes(network: Network, config: P['config']): readonly TimeNote[];
+  /** The keys of the rows that this variant never reads. They get no slider. */
+  unusedIn?(config: P['config']): readonly string[];
   /** The id of a text that says why these times do not go together, or null. */
   conflict?(times: Network['times']): string | null;
   /** The key of the row that has the length of a tick. */

@@ -23,6 +23,8 @@ export interface Setting<Value> {
     | { readonly kind: 'number'; readonly limits: NumberLimits }
     | { readonly kind: 'choice'; readonly words: readonly string[] }
     | TimeShape;
+  /** Without it, a setup names this key only if its value is not the default. */
+  readonly isAlwaysWritten?: true;
   /** Returns `initial` if the value is missing or wrong. */
   read(field: Field): Value;
   write(value: Value): string | number;
@@ -43,17 +45,17 @@ export function readSettings<Values>(
   return Object.fromEntries(keysOf(settings).map((key) => [key, settings[key].read(fieldOf(config, key))])) as Values;
 }
 
-export const writeSettings = <Values>(settings: Settings<Values>, values: NoInfer<Values>): Written =>
-  Object.fromEntries(keysOf(settings).map((key) => [key, settings[key].write(values[key])]));
-
-/** The same without the settings that have their default. */
-export function writeChangedSettings<Values>(settings: Settings<Values>, values: NoInfer<Values>): Written {
+/** Leaves out the defaults, so that a new row does not change the checksums of old links. */
+export function writeSettings<Values>(settings: Settings<Values>, values: NoInfer<Values>): Written {
   const written = keysOf(settings).flatMap((key) => {
-    const { write, initial } = settings[key];
-    return write(values[key]) === write(initial) ? [] : [[key, write(values[key])]];
+    const { write, initial, isAlwaysWritten } = settings[key];
+    return isAlwaysWritten || write(values[key]) !== write(initial) ? [[key, write(values[key])]] : [];
   });
   return Object.fromEntries(written);
 }
+
+/** For a row that a release has written even with its default. Never use it for a new row. */
+export const alwaysWritten = <Row extends Setting<unknown>>(row: Row): Row => ({ ...row, isAlwaysWritten: true });
 
 const keysOf = <Values>(settings: Settings<Values>): readonly (keyof Values & string)[] =>
   Object.keys(settings) as (keyof Values & string)[];

@@ -12,8 +12,6 @@ export const times: TimeSettings<AtomicCommit> = {
     const exchange = (writes: number): number => longestMs(network, { messages: 2, writes }) + sending;
     // The first to answer waits for the last one, for the coordinator's disk, and for the next message.
     const decision = exchange(1) + spreadOf(network.latency) + spreadOf(network.disk);
-    // It starts only after another timeout has fired, so it has no shaded part.
-    const termination = { key: 'terminationTimeout', hint: 'network.hint.termination', values: { time: exchange(0) } };
     return [
       // In the book variant, a participant votes before it writes anything.
       waitNote('voteTimeout', 'votes', exchange(variant === 'book' ? 0 : 1)),
@@ -21,8 +19,10 @@ export const times: TimeSettings<AtomicCommit> = {
         ? { key: 'ackTimeout', hint: 'network.hint.abortAcks' }
         : waitNote('ackTimeout', 'acks', exchange(1)),
       waitNote('decisionTimeout', 'decision', decision),
-      ...(variant === 'skeen' ? [termination] : []),
+      // It starts only after another timeout has fired, so it has no shaded part.
+      { key: 'terminationTimeout', hint: 'network.hint.termination', values: { time: exchange(0) } },
       { key: 'requestTimeout', hint: 'network.hint.request' },
     ];
   },
+  unusedIn: ({ variant }) => (variant === 'skeen' ? [] : ['terminationTimeout']),
 };

@@ -4,16 +4,16 @@ import type { PaxosCommit } from '../model/commit/state';
 import type { FastPaxos } from '../model/fast/state';
 import type { MultiPaxos } from '../model/multi/state';
 import type { Paxos } from '../model/state';
-import { timeout } from './dialect/setup-reader';
+import { settings as commitSettings } from './commit/setup';
+import { settingsFor } from './dialect/setup-reader';
+import { settings as fastSettings } from './fast/dialect';
 import { settings as multiSettings } from './multi/setup';
-
-const rows = timeRows({ timeout });
 
 /** The proposer writes its ballot, and an acceptor its promise. */
 const phaseOne = (network: Network): number => longestMs(network, { messages: 2, writes: 2 });
 
 export const basicTimes: TimeSettings<Paxos> = {
-  rows,
+  rows: timeRows(settingsFor([])),
   notes(network, { main, ahead, proposers }) {
     // The others wait twice the timeout for the main proposer, which needs both phases.
     const asksMain = main !== null && !ahead && proposers.length > 1;
@@ -24,7 +24,7 @@ export const basicTimes: TimeSettings<Paxos> = {
 };
 
 export const fastTimes: TimeSettings<FastPaxos> = {
-  rows,
+  rows: timeRows(fastSettings),
   notes: (network) => [waitNote('timeout', 'phase', phaseOne(network))],
 };
 
@@ -36,7 +36,7 @@ export const multiTimes: TimeSettings<MultiPaxos> = {
 };
 
 export const commitTimes: TimeSettings<PaxosCommit> = {
-  rows,
+  rows: timeRows(commitSettings),
   notes(network, { direct }) {
     if (!direct) return [waitNote('timeout', 'votes', longestMs(network, { messages: 3, writes: 3 }))];
     // No leader waits for the votes. A participant waits twice the timeout.

@@ -2,7 +2,7 @@ import { milliseconds } from '../../../engine/kernel/ids';
 import type { Read } from '../../../engine/kernel/read-result';
 import type { Setup } from '../../../engine/kernel/world';
 import { checkKeys, type Field, fieldOf, readCommon, writeRules, writeTiming } from '../../shared/fields';
-import { readSettings, whole, wholeMs, writeSettings } from '../../shared/settings';
+import { alwaysWritten, readSettings, whole, wholeMs, writeSettings } from '../../shared/settings';
 import type { ShopProtocol } from '../model/protocol';
 import { account, emptyDatabase, orderService, type Shop, stock } from '../model/state';
 
@@ -15,10 +15,10 @@ export const chance = {
 } as const;
 
 export const settings = {
-  stock: whole({ from: 0, to: 9999, initial: 5 }),
-  balance: whole({ from: 0, to: 9999, initial: 100 }),
-  price: whole({ from: 1, to: 9999, initial: 30 }),
-  timeout: wholeMs('timeout', { from: 1, to: 60_000, initial: 50 }),
+  stock: alwaysWritten(whole({ from: 0, to: 9999, initial: 5 })),
+  balance: alwaysWritten(whole({ from: 0, to: 9999, initial: 100 })),
+  price: alwaysWritten(whole({ from: 1, to: 9999, initial: 30 })),
+  timeout: alwaysWritten(wholeMs('timeout', { from: 1, to: 60_000, initial: 50 })),
 };
 
 export function readSetup({ id, rules }: ShopProtocol, fields: Data): Read<Setup<Shop>> {

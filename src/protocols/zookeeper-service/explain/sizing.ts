@@ -1,9 +1,13 @@
 import type { Sizing } from '../../../engine/contract/sizing';
 import { isRecord } from '../../shared/fields';
 import { pickFields } from '../../shared/pick-fields';
+import { timeRows } from '../../shared/time-rows';
 import { times } from '../../zookeeper/explain/times';
 import { defaultFeatures, type Service } from '../model/state';
 import { numbersFor } from './dialect/setup-reader';
+
+/** These get no slider. The limits of a session follow the tick, and the check for empty containers does not use the network. */
+const { minSessionTimeout: _min, maxSessionTimeout: _max, checkInterval: _check, ...otherNumbers } = numbersFor(0);
 
 /** At another size, the clients keep their names, but can connect to any server. Those that have joined later do so again. */
 export const sizing: Sizing<Service> = {
@@ -29,5 +33,5 @@ export const sizing: Sizing<Service> = {
     const joiners = clients.filter(({ start }) => start === 'later');
     return [...joiners.map(({ name }) => `start ${name}`), `${writer?.name} create /hello "world"`];
   },
-  times,
+  times: { ...times, rows: [...times.rows, ...timeRows(otherNumbers)] },
 };

@@ -39,9 +39,14 @@ export function slidersOf({ entry, setup }: Cluster, network: Network): readonly
   const settings = entry.sizing?.times;
   if (settings === undefined) return hardware;
   const tickMs = network.times[settings.tick ?? '']?.[0] ?? 1;
-  const own = settings.notes(network, setup.config).flatMap((note): readonly Slider[] => {
+  const notes = settings.notes(network, setup.config);
+  const plainNotes = settings.rows
+    .filter(({ key }) => !notes.some((note) => note.key === key))
+    .map(({ key, role }): TimeNote => ({ key, hint: `network.hint.${role}` }));
+  const unused = settings.unusedIn?.(setup.config) ?? [];
+  const own = [...notes, ...plainNotes].flatMap((note): readonly Slider[] => {
     const row = settings.rows.find(({ key }) => key === note.key);
-    if (row === undefined) return [];
+    if (row === undefined || unused.includes(row.key)) return [];
     const { key, initial, isRange, unit, limits } = row;
     const timesWith = (value: Ends): Network['times'] => ({ ...network.times, [key]: value });
     return [

@@ -1,6 +1,6 @@
 import type { Setup } from '../../../../engine/kernel/world';
 import { writeRules, writeTiming } from '../../../shared/fields';
-import { writeChangedSettings } from '../../../shared/settings';
+import { writeSettings } from '../../../shared/settings';
 import { openingBalance } from '../../model/account';
 import type { AtomicCommit } from '../../model/state';
 import { settings } from './setup-reader';
@@ -17,7 +17,7 @@ export function writeSetup({ config, processes, seed, start, rulesOff, timing }:
     start,
     seed,
     timing: writeTiming(timing),
-    config: { variant: config.variant, ...writeChangedSettings(settings, config) },
+    config: { variant: config.variant, ...writeSettings(settings, config) },
     ...writeRules(rulesOff),
   };
 }

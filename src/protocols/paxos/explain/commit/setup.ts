@@ -10,7 +10,7 @@ import {
   writeRules,
   writeTiming,
 } from '../../../shared/fields';
-import { choice, onOff, readSettings, writeSettings } from '../../../shared/settings';
+import { alwaysWritten, choice, onOff, readSettings, writeSettings } from '../../../shared/settings';
 import { paxosCommit } from '../../model/commit/protocol';
 import { rules } from '../../model/commit/rules';
 import type { CommitConfig, CommitStable, PaxosCommit } from '../../model/commit/state';
@@ -26,8 +26,8 @@ export const defaults = {
 
 /** The timeout is long enough that no timer fires without a fault. */
 export const settings = {
-  voteTo: choice(['majority', 'all']),
-  direct: onOff(false),
+  voteTo: alwaysWritten(choice(['majority', 'all'])),
+  direct: alwaysWritten(onOff(false)),
   timeout,
 };
 

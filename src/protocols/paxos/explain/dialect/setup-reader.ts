@@ -13,7 +13,7 @@ import {
   refuse,
   wholeNumber,
 } from '../../../shared/fields';
-import { choice, onOff, readSettings, whole, wholeMs } from '../../../shared/settings';
+import { alwaysWritten, choice, onOff, readSettings, whole, wholeMs } from '../../../shared/settings';
 import { doMeet, isQuorum, namedQuorums, type Quorums } from '../../model/quorums';
 import { rules } from '../../model/rules';
 import type { Paxos, PaxosConfig, Proposal, Role, Stable } from '../../model/state';
@@ -28,15 +28,15 @@ export const defaults: Counts & Timing & { readonly seed: number } = {
 };
 
 /** Two settings that several variants have. */
-export const patience = choice(['random', 'none']);
-export const timeout = wholeMs('timeout', { from: 1, to: 600_000, initial: 60 });
+export const patience = alwaysWritten(choice(['random', 'none']));
+export const timeout = alwaysWritten(wholeMs('timeout', { from: 1, to: 600_000, initial: 60 }));
 
 /** `proposers` are the names of those that can be the main one. */
 export const settingsFor = (proposers: readonly string[]) => ({
-  told: whole({ from: 0, to: most.servers, initial: 1 }),
+  told: alwaysWritten(whole({ from: 0, to: most.servers, initial: 1 })),
   patience,
-  main: choice<string>(['none', ...proposers]),
-  ahead: onOff(false),
+  main: alwaysWritten(choice<string>(['none', ...proposers])),
+  ahead: alwaysWritten(onOff(false)),
   timeout,
 });
 

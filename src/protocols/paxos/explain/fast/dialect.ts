@@ -2,7 +2,7 @@ import type { Dialect } from '../../../../engine/contract/dialect';
 import type { Read } from '../../../../engine/kernel/read-result';
 import type { Setup } from '../../../../engine/kernel/world';
 import { checkKeys, type Field, fieldOf, isRecord, oneOf, wholeNumber } from '../../../shared/fields';
-import { choice, readSettings, whole, writeSettings } from '../../../shared/settings';
+import { alwaysWritten, choice, readSettings, whole, writeSettings } from '../../../shared/settings';
 import { machines } from '../../model/fast/protocol';
 import { doFastMeet, namedSizes } from '../../model/fast/quorums';
 import { rules } from '../../model/fast/rules';
@@ -24,8 +24,8 @@ import { writeGroup } from '../dialect/setup-writer';
 export const defaults = { ...paxosDefaults, acceptors: 4 };
 
 export const settings = {
-  fast: whole({ from: 1, to: 9, initial: 1 }),
-  recovery: choice(recoveries),
+  fast: alwaysWritten(whole({ from: 1, to: 9, initial: 1 })),
+  recovery: alwaysWritten(choice(recoveries)),
   patience,
   timeout,
 };

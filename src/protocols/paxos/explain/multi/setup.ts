@@ -1,7 +1,7 @@
 import type { Read } from '../../../../engine/kernel/read-result';
 import type { Setup } from '../../../../engine/kernel/world';
 import { type Field, fieldOf, isRecord, readCommon, wholeNumber } from '../../../shared/fields';
-import { choice, readSettings, wholeMs, writeSettings } from '../../../shared/settings';
+import { alwaysWritten, choice, readSettings, wholeMs, writeSettings } from '../../../shared/settings';
 import { rules } from '../../model/multi/rules';
 import { noSlots, slotsFrom, withVote } from '../../model/multi/slots';
 import type { MultiConfig, MultiPaxos, MultiStable } from '../../model/multi/state';
@@ -24,9 +24,9 @@ export const mostSlots = 1000;
 
 /** A server must wait for at least two heartbeats. */
 const settingsFor = (heartbeat: number) => ({
-  heartbeat: wholeMs('interval', { from: 1, to: 60_000, initial: 50 }),
-  patience: wholeMs('timeout', { from: 2 * heartbeat, to: 600_000, initial: 150 }),
-  prepares: choice(['once', 'always']),
+  heartbeat: alwaysWritten(wholeMs('interval', { from: 1, to: 60_000, initial: 50 })),
+  patience: alwaysWritten(wholeMs('timeout', { from: 2 * heartbeat, to: 600_000, initial: 150 })),
+  prepares: alwaysWritten(choice(['once', 'always'])),
 });
 
 /** The table with its widest limits. */
@@ -47,10 +47,10 @@ export function readSetup(fields: Readonly<Record<string, unknown>>): Read<Setup
   const { heartbeat, patience: given } = readSettings(trial, settings);
   // A file without `patience` gets the default with any heartbeat. Its export names that value, and must open too.
   const isDefault = trial.problems.length === 0 && given === settings.patience.initial;
-  const { patience, prepares } = readSettings(field, isDefault ? settings : settingsFor(heartbeat));
+  const { patience, ...values } = readSettings(field, isDefault ? settings : settingsFor(heartbeat));
   const config: MultiConfig = {
-    ...{ servers: members.map(({ id }) => id), proposers, acceptors, heartbeat, patience: [patience, 2 * patience] },
-    prepares,
+    ...{ servers: members.map(({ id }) => id), proposers, acceptors, patience: [patience, 2 * patience] },
+    ...values,
     quorums: readQuorums(fieldOf(root, 'quorums'), acceptors, common.rulesOff),
   };
   const votes: ReadVote[] = [];

@@ -14,16 +14,11 @@ export function writeSetup({ config, processes, start, seed, timing, rulesOff }:
     const terms = Array.from(slice(log.entries), (entry) => entry.term);
     return [[name, { term, votedFor: votedFor === null ? 'nobody' : `S${votedFor}`, log: terms }] as const];
   });
-  const { heartbeatsWait, ...written } = writeSettings(settings, {
-    ...config,
-    snapshotAfter: config.snapshotAfter ?? 0,
-  });
   return {
     ...{ servers: members.voters.length, learners: members.learners.length, spares: processes.length - known },
     ...(disks.length === 0 ? {} : { disks: Object.fromEntries(disks) }),
     ...{ start, seed, timing: writeTiming(timing) },
-    // Links contain a checksum of these keys, and older ones lack `heartbeatsWait`.
-    config: { ...written, ...(config.heartbeatsWait && { heartbeatsWait }) },
+    config: writeSettings(settings, { ...config, snapshotAfter: config.snapshotAfter ?? 0 }),
     ...writeRules(rulesOff),
   };
 }

@@ -1,6 +1,6 @@
 import type { Setup } from '../../../../engine/kernel/world';
 import { isRecord } from '../../../shared/fields';
-import { writeChangedSettings } from '../../../shared/settings';
+import { writeSettings } from '../../../shared/settings';
 import { serverName } from '../../../zookeeper/explain/dialect/server-names';
 import { writeSetup as writeEnsemble } from '../../../zookeeper/explain/dialect/setup-writer';
 import type { ZooKeeper } from '../../../zookeeper/model/state';
@@ -28,9 +28,9 @@ export function writeSetup(setup: Setup<Service>): Data {
   const { config } = setup;
   const { config: base, ...ensemble } = writeEnsemble(setup as unknown as Setup<ZooKeeper>);
   const own = {
-    ...writeChangedSettings(numbersFor(config.tickTime), config),
+    ...writeSettings(numbersFor(config.tickTime), config),
     ...changed(config, { superDigest: null, whitelist: null }),
-    ...writeChangedSettings(featureSettings, config.features),
+    ...writeSettings(featureSettings, config.features),
   };
   const clients = config.clients.map((client) => [client.name, writeClient(client, config)] as const);
   const isPlain = clients.every(([name, options], i) => name === `C${i + 1}` && Object.keys(options).length === 0);

@@ -1,7 +1,7 @@
 import { slice } from '../../../../engine/kernel/vector';
 import { nameIn, type Setup } from '../../../../engine/kernel/world';
 import { writeRules, writeTiming } from '../../../shared/fields';
-import { writeChangedSettings } from '../../../shared/settings';
+import { writeSettings } from '../../../shared/settings';
 import { entriesOf } from '../../model/data/log-files';
 import type { Transaction } from '../../model/messages';
 import type { Stable, ZooKeeper } from '../../model/state';
@@ -39,7 +39,7 @@ function writeConfig(setup: Setup<ZooKeeper>): Data {
   const nameOf = (id: number): string => nameIn({ setup }, id);
   const weights = Object.entries(config.weights).map(([id, weight]) => [nameOf(Number(id)), weight]);
   return {
-    ...writeChangedSettings(settings, { ...config, variant: config.variant ?? 'zookeeper' }),
+    ...writeSettings(settings, { ...config, variant: config.variant ?? 'zookeeper' }),
     ...(config.groups === null ? {} : { groups: config.groups.map((group) => group.map(nameOf)) }),
     ...nonEmpty('weights', Object.fromEntries(weights)),
   };
