@@ -1,4 +1,4 @@
-import { chartLimits, type ExperimentId, experimentIds } from '../engine/experiments/chart-spec';
+import { chartLimits, type ExperimentId, experimentIds, rowIdOf } from '../engine/experiments/chart-spec';
 import type { LanguageTag } from '../engine/i18n/languages';
 
 export type ExperimentRequest = { readonly type: 'experiment'; readonly language: LanguageTag } & (
@@ -36,7 +36,8 @@ export function readExperiment(
   if (name === undefined) return readList(values, language);
   const id = experimentIds.find((each) => each === name);
   if (id === undefined) return ['experiment.unknown', name, experimentIds.join(', ')];
-  const [file = null, row = null, runs, seed] = ['setup', 'row', 'runs', 'seed'].map((key) => values[key]?.toString());
+  const [file = null, typedRow, runs, seed] = ['setup', 'row', 'runs', 'seed'].map((key) => values[key]?.toString());
+  const row = typedRow === undefined ? null : rowIdOf(id, typedRow);
   if (file !== null && id !== 'outage') return ['optionOfRun', '--setup', 'experiment outage'];
   const chosen = { type: 'experiment', id, file, row, language } as const;
   if (seed !== undefined) {

@@ -21,14 +21,21 @@ import { experimentText } from './experiment-text';
 import { loadEntries } from './load-entries';
 import { loadScript } from './load-script';
 import { readScenario } from './read-source';
-import { firstOf, refuse } from './refuse';
+import { firstOf, refuse, warningNotes } from './refuse';
 import { textTable } from './text-table';
 
 /** Lists the experiments, runs one, or prints the scenario of one run. No result counts as a failure. */
 export async function experiment(request: ExperimentRequest): Promise<Answer> {
   if (request.wants === 'list') return done(listText(request.format, request.language));
-  const plan = await planOf(request);
-  if ('status' in plan) return plan;
+  const read = request.file === null ? { setup: null, notes: [] } : await readSetup(request.file, request.language);
+  if ('status' in read) return read;
+  const plan = await planOf(request, read.setup);
+  return 'status' in plan ? plan : { ...answerOf(request, plan), errors: read.notes };
+}
+
+type RunRequest = Exclude<ExperimentRequest, { readonly wants: 'list' }>;
+
+function answerOf(request: RunRequest, plan: Plan): Answer {
   const words = createTranslator(request.language);
   if (request.wants === 'scenario') {
     const { id, row, seed } = request;
@@ -61,11 +68,8 @@ function listText(format: 'text' | 'json', language: LanguageTag): string {
 }
 
 /** The runs that a request needs, or its refusal. */
-async function planOf(request: Exclude<ExperimentRequest, { readonly wants: 'list' }>): Promise<Plan | Answer> {
+async function planOf(request: RunRequest, setup: Fields | null): Promise<Plan | Answer> {
   const { id, file, row, language } = request;
-  const read = file === null ? { setup: null } : await readSetup(file, language);
-  if ('status' in read) return read;
-  const { setup } = read;
   const spec: ChartSpec = { ...defaultSpec(id), setup, added: row === null ? [] : [row] };
   const needed = setup === null ? experiments[id].protocols.map((protocol) => ({ protocol })) : [setup];
   const entries = await loadEntries(needed, [language]);
@@ -77,13 +81,17 @@ async function planOf(request: Exclude<ExperimentRequest, { readonly wants: 'lis
 }
 
 /** The cluster of a scenario. Its commands must be valid, so that no other text passes for one, but they do not run. */
-async function readSetup(file: string, language: LanguageTag): Promise<{ readonly setup: Fields } | Answer> {
+async function readSetup(
+  file: string,
+  language: LanguageTag,
+): Promise<{ readonly setup: Fields; readonly notes: readonly string[] } | Answer> {
   const source = readScenario(file);
   if (!source.ok) return refuse(language, source.id, source.values);
   const read = await loadScript(source.source, language);
   if (!read.ok) return { status: 2, output: [], errors: firstOf(read.problems, createTranslator(language)) };
   const setup = setupOf(read.script);
-  return setup.ok ? { setup: setup.value } : refuseIn(file, setup.problem, language);
+  const notes = warningNotes(read.script, createTranslator(language));
+  return setup.ok ? { setup: setup.value, notes } : refuseIn(file, setup.problem, language);
 }
 
 /** `place` is a file or an option. */

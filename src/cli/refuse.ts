@@ -1,7 +1,8 @@
 import type { LanguageTag } from '../engine/i18n/languages';
 import { createTranslator, type Translate } from '../engine/i18n/translator';
-import type { Facts } from '../engine/kernel/protocol';
+import type { Facts, ProtocolTypes } from '../engine/kernel/protocol';
 import type { Diagnostic } from '../engine/scenario/problem';
+import type { Script } from '../engine/scenario/script';
 import { problemText } from '../engine/scenario/transcript';
 import type { Answer } from './contract';
 
@@ -24,6 +25,10 @@ export const placed = (problem: Diagnostic, words: Translate): string =>
     column: problem.column,
     problem: problemText(problem, words),
   });
+
+/** The lines for standard error about a scenario that runs although it has mistakes. */
+export const warningNotes = ({ warnings }: Script<ProtocolTypes>, words: Translate): readonly string[] =>
+  warnings.map((warning) => placed(warning, words));
 
 /** A wrong file can have a mistake in every line. Show only this many. */
 const mostProblems = 12;

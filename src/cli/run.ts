@@ -10,7 +10,7 @@ import { impossibleNotes } from './impossible-notes';
 import { loadScript } from './load-script';
 import { mendedNote } from './mended-note';
 import { readScenario } from './read-source';
-import { firstOf, placed, refuse } from './refuse';
+import { firstOf, placed, refuse, warningNotes } from './refuse';
 import { missingStepsNote, shownRun } from './shown-run';
 
 /** Plays a scenario. The status is 1 if an expectation fails, an invariant breaks or a command waits in vain. */
@@ -33,6 +33,7 @@ export async function run({ file, seed, ...showing }: Extract<Request, { readonl
   });
   const notes = [
     ...(source.source.text.trim() === '' ? [words('cli.fileEmpty', { file })] : []),
+    ...warningNotes(script, words),
     ...(await impossibleNotes(script, words)),
     ...mendedNote(file, { trace: performance.trace, entry: script.entry }, words),
     ...(showing.format === 'story' || showing.format === 'transcript' ? earlyEndNote(performance, words) : []),

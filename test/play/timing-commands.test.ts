@@ -33,6 +33,12 @@ it.each(['pause leader for 2s', 'pause leader 2s', 'pause leader 2 seconds'])(
   },
 );
 
+it.each([
+  ['loss all 0', 'loss all 0%'],
+  ['loss all 0,5 %', 'loss all 0.5%'],
+  ['latency all 150–200 ms', 'latency all 150ms..200ms'],
+])('reads “%s” as “%s”', (typed, plain) => expect(actsOf(raft, typed)).toEqual(actsOf(raft, plain)));
+
 it('reads a bare number in the front matter as milliseconds', () => {
   expect(traceOf('timing: {latency: 2..4, disk: 3}').setup.timing).toEqual({
     latency: [2000, 4000],
@@ -44,6 +50,9 @@ it.each([
   ['latency all 1..2s', 'a unit at both ends'],
   ['latency S1 S2 1s .. 2', 'a unit at both ends'],
   ['latency all 5 hours', 'a range of durations'],
+  ['latency 50ms', '“all”, or the name of a process: S1, S2, S3'],
+  ['loss 10%', '“all”, or the name of a process: S1, S2, S3'],
+  ['latency all 1,500ms', 'a range of durations'],
   ['pause S1 2', 'a duration with its unit'],
   ['pause S1 for 2', 'a duration such as'],
   ['pause S1 for', 'a duration such as'],

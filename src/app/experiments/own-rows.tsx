@@ -5,6 +5,7 @@ import type { ChartSpec } from '../../engine/experiments/chart-spec';
 import { sizeLimits } from '../../engine/experiments/outage';
 import { useWords } from '../../engine/i18n/use-words';
 import type { Sentence } from '../../engine/kernel/sentence';
+import { readTime } from '../../engine/text/read-quantity';
 import { planOnce } from '../../ui/chart/chart-memory';
 import { Button, Input, Notice } from '../../ui/controls';
 import { inParts } from '../../ui/hooks/in-parts';
@@ -24,6 +25,12 @@ const forms = {
   timeout: { prefix: '', fields: { low: '150', high: '200' } },
   size: { prefix: 'servers-', fields: { count: String(sizeLimits.to) } },
 } as const;
+
+/** Each field has its own unit, as in the view Network. A text that is no time stays, so that the refusal can quote it. */
+function inMs(typed: string): string {
+  const time = readTime(typed, { to: Number.MAX_SAFE_INTEGER });
+  return time === null ? typed : String(time / 1000);
+}
 
 /** Adds and removes the user's own rows: a range of timeouts, or another size of their cluster. */
 export function OwnRows(props: ChartActionsProps): JSX.Element | null {
@@ -81,7 +88,7 @@ function RowForm({ spec, chart, entries, show, kind, close }: RowFormProps): JSX
   }, []);
   useKeys('menu', { Escape: close });
   const add = async (values: readonly string[], signal: AbortSignal): Promise<void> => {
-    const row = prefix + values.join('-');
+    const row = prefix + values.map((value) => (kind === 'timeout' ? inMs(value) : value)).join('-');
     if (entries === null) return;
     if (chart?.lanes.some(({ id }) => id === row)) return setProblem({ id: 'experiments.page.twice', values: {} });
     const next = { ...spec, added: [...spec.added, row] };

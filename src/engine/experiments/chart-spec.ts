@@ -1,4 +1,5 @@
 import type { Sentence } from '../kernel/sentence';
+import { readTimeRange } from '../text/read-quantity';
 
 /** Links, lectures and programs contain these ids, so never change one. */
 export const experimentIds = ['raft-timeouts', 'outage', 'distance', 'moment', 'random-faults'] as const;
@@ -84,8 +85,14 @@ export function readSpec(words: Iterable<readonly [key: string, value: string]>)
   const text = given.get('setup');
   const setup = text === undefined ? null : readFields(text);
   if (text !== undefined && setup === null) return refusal('damagedSetup');
-  const added = [...new Set(all.flatMap(([key, value]) => (key === 'add' ? value : [])))];
+  const added = [...new Set(all.flatMap(([key, value]) => (key === 'add' ? rowIdOf(id, value) : [])))];
   return { ok: true, value: { id, variant, added, doublings: doublings.value, seed: seed.value, setup } };
+}
+
+/** The id of a row that the user has typed: `150-1000` for `150..1000` or `150ms–1s`. Any other text stays as it is. */
+export function rowIdOf(id: ExperimentId, typed: string): string {
+  const range = id === 'raft-timeouts' ? readTimeRange(typed, { to: Number.MAX_SAFE_INTEGER }) : null;
+  return range?.map((time) => time / 1000).join('-') ?? typed;
 }
 
 const readNumber = (key: string, found: string, most: number): Checked<number> =>

@@ -4,6 +4,7 @@ import { diceOf } from '../kernel/dice';
 import { slice } from '../kernel/vector';
 import type { Work } from '../runs/work';
 import { writeDuration } from '../scenario/quantities';
+import { readTimeRange } from '../text/read-quantity';
 import { type Checked, refusal } from './chart-spec';
 import { type Experiment, type Row, say, type Trial } from './experiment';
 import { outageAxis, summariesOf, timedLane } from './lanes';
@@ -65,8 +66,9 @@ interface Timeout {
 }
 
 function rowOf(id: string, entries: readonly ProtocolEntry[]): Checked<Row> {
-  const [low = 0, high = 0] = /^[1-9]\d*-[1-9]\d*$/.test(id) ? id.split('-').map(Number) : [];
-  if (low < timeoutLimits.fromMs || high < low || high > timeoutLimits.toMs)
+  const range = readTimeRange(id, { from: 1000 * timeoutLimits.fromMs, to: 1000 * timeoutLimits.toMs });
+  const [low = Number.NaN, high = Number.NaN] = range?.map((time) => time / 1000) ?? [];
+  if (!Number.isInteger(low) || !Number.isInteger(high))
     return refusal('range', { found: id, from: timeoutLimits.fromMs, to: timeoutLimits.toMs });
   const label = say('raft-timeouts.row', { range: `${low}–${high}` });
   // Without randomness almost every run goes on to the limit, and costs as much as a hundred others.

@@ -1,5 +1,6 @@
 export type Read<T> =
-  | { readonly ok: true; readonly value: T }
+  /** A warning is a mistake that releases have accepted, so the reader has worked around it. */
+  | { readonly ok: true; readonly value: T; readonly warnings?: readonly Problem[] }
   | { readonly ok: false; readonly problems: readonly Problem[] };
 /** A mistake in the front matter: where it is, what is there, and what should be there. */
 export interface Problem {

@@ -1,4 +1,3 @@
-import { properQuantity } from './quantities';
 import type { Token } from './tokens';
 
 export interface Failure {
@@ -62,13 +61,15 @@ export function takeQuantityIfAny<T>(cursor: Cursor, read: (text: string) => T |
   const next = cursor.rest().slice(0, mostWordsOfQuantity);
   for (let count = next.length; count > 0; count--) {
     const words = next.slice(0, count);
-    const value = words.some(({ isQuoted }) => isQuoted) ? null : read(properQuantity(words.map(({ text }) => text)));
+    const value = words.some(({ isQuoted }) => isQuoted) ? null : read(textOf(words));
     if (value === null) continue;
     cursor.skip(count);
     return value;
   }
   return null;
 }
+
+export const textOf = (words: readonly Token[]): string => words.map(({ text }) => text).join(' ');
 
 export const takeQuantity = <T>(cursor: Cursor, read: (text: string) => T | null, expected: string): T | null =>
   takeQuantityIfAny(cursor, read) ?? cursor.fail(expected);

@@ -1,7 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { duration } from '../kernel/ids';
-import { readShare, writeShare } from '../text/share';
+import { readShare } from '../text/read-quantity';
+import { writeShare } from '../text/share';
 import { longestSpan, readDuration, readFactor, readRange, writeDuration, writeFactor, writeRange } from './quantities';
 
 describe('durations', () => {
@@ -16,12 +17,9 @@ describe('durations', () => {
     ['1440min', longestSpan],
   ])('%s', (text, span) => expect(readDuration(text)).toBe(span));
 
-  it.each(['50', 'ms', '-1ms', '1 ms', '1h', '0.5us', '1e3ms', '1441min', '1.ms', '.5ms', 'NaNms', ''])(
-    '%j is none',
-    (text) => {
-      expect(readDuration(text)).toBeNull();
-    },
-  );
+  it.each(['50', 'ms', '-1ms', '1h', '1e3ms', '1441min', 'NaNms', ''])('%j is none', (text) => {
+    expect(readDuration(text)).toBeNull();
+  });
 
   it('stay the same when they are written and read again', () => {
     fc.assert(

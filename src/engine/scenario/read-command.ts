@@ -5,17 +5,16 @@ import { ownValue } from '../kernel/own-value';
 import type { ProtocolTypes } from '../kernel/protocol';
 import { currentRevision } from '../kernel/revision';
 import type { Range, Setup } from '../kernel/world';
-import { lacksOneUnit } from '../text/bare-times';
-import { readShare } from '../text/share';
+import { lacksOneUnit, readShare } from '../text/read-quantity';
 import { type Command, type CommandBody, type LifeVerb, lifeVerbs, type Texts, type Who } from './command';
 import type { Condition } from './condition';
-import { type Cursor, cursorOver, takeAs, takeEnd, takeQuantity, takeQuantityIfAny, takeWord } from './cursor';
+import { type Cursor, cursorOver, takeAs, takeEnd, takeQuantity, takeQuantityIfAny, takeWord, textOf } from './cursor';
 import type { Diagnostic, Place } from './problem';
-import { longestSpan, properQuantity, readDuration, readFactor, readRange, writeDuration } from './quantities';
+import { longestSpan, readDuration, readFactor, readRange, writeDuration } from './quantities';
 import { milestoneNamed, takeCondition, takeMilestone } from './read-condition';
 import { takeExpected } from './read-expectation';
 import { takePattern } from './read-pattern';
-import { type Names, namesOf, sameWho, takeEach, takeWho, whoOf } from './read-who';
+import { type Names, namesOf, sameWho, takeEach, takeWho, whoExpected, whoOf } from './read-who';
 import { lastLiteralRevision, type Tokens, tokenize, tokenizeAsAscii, tokenizeTyped } from './tokens';
 import { aliases, verbs } from './verbs';
 
@@ -219,7 +218,7 @@ function takePause<P extends ProtocolTypes>(cursor: Cursor, names: Names): Comma
 }
 
 const takeRange = (cursor: Cursor): Range | null =>
-  lacksOneUnit(properQuantity(cursor.rest().map(({ text }) => text)))
+  lacksOneUnit(textOf(cursor.rest()))
     ? cursor.fail('scenario.bothUnits')
     : takeQuantity(cursor, readRange, `scenario.range ${writeDuration(longestSpan)}`);
 
@@ -229,6 +228,7 @@ const takeFactor = (cursor: Cursor): number | null =>
 /** Two processes, or `all`. */
 function takeLinks(cursor: Cursor, names: Names): readonly Who[] | null {
   if (cursor.peek()?.text.toLowerCase() === 'all') return takeEach(cursor, names);
+  if (whoOf(cursor.peek(), names) === null) return cursor.fail(whoExpected(names, 'scenario.allOrProcess'));
   const first = takeWho(cursor, names);
   const second = first && takeOther(cursor, names, first);
   return first && second && [first, second];

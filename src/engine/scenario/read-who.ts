@@ -17,11 +17,11 @@ export const namesOf = <P extends ProtocolTypes>({ processes }: Setup<P>, { role
   ]);
 
 /** The valid names, for an error message. */
-export function whoExpected(names: Names): string {
+export function whoExpected(names: Names, textId = 'scenario.process'): string {
   const all = [...names].flatMap(([name, { type }]) => (type === 'process' ? [name.toUpperCase()] : []));
   const roles = [...names].flatMap(([name, { type }]) => (type === 'role' ? [name] : []));
   const shown = all.length <= shownNames ? all : [...all.slice(0, shownNames - 1), '...', all[all.length - 1]];
-  return `scenario.process ${[...shown, ...roles].join(', ')}`;
+  return `${textId} ${[...shown, ...roles].join(', ')}`;
 }
 const shownNames = 9;
 

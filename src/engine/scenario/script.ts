@@ -9,6 +9,7 @@ import type { Setup } from '../kernel/world';
 import { meantAscii } from '../text/typed-signs';
 import type { Command, Texts } from './command';
 import { entryNamed } from './entry-named';
+import { withRightLevels } from './misplaced-keys';
 import type { Locate, Parts } from './parts';
 import type { Diagnostic } from './problem';
 import { type Reader, type ReadLine, readerFor, readLine } from './read-command';
@@ -29,6 +30,8 @@ export interface Script<P extends ProtocolTypes> {
   readonly entry: ProtocolEntry<P>;
   readonly setup: Setup<P>;
   readonly commands: readonly Command<P>[];
+  /** The mistakes that do not keep it from running. */
+  readonly warnings: readonly Diagnostic[];
 }
 export type ReadScript<P extends ProtocolTypes> =
   | { readonly ok: true; readonly script: Script<P> }
@@ -66,7 +69,11 @@ export function readParts<P extends ProtocolTypes>(
   const own = Object.fromEntries(Object.entries(parts.fields).filter(([key]) => !commonKeys.includes(key)));
   const quoted = header.revision > lastLiteralRevision ? entry.dialect.withProperQuotes?.(own) : undefined;
   const setup = refuseEarlyCode(readTypedSetup(entry.dialect, quoted ?? own), header.revision);
-  if (!setup.ok) return { ok: false, problems: [...problems, ...diagnostics(source, setup.problems)] };
+  if (!setup.ok)
+    return {
+      ok: false,
+      problems: [...problems, ...diagnostics(source, withRightLevels(entry.dialect, setup.problems))],
+    };
   const lines = readLines(source, readerFor(entry, setup.value, header.revision));
   const all = [...problems, ...lines.flatMap((line) => (line.ok ? [] : [line.problem]))];
   if (all.length > 0) return { ok: false, problems: all };
@@ -74,7 +81,8 @@ export function readParts<P extends ProtocolTypes>(
   const { title, summary, group, covers, beside, question } = header;
   const texts = { title, summary, group, covers, beside, question };
   const onEngine = atRevision(entry.protocol, setup.value, header.revision);
-  return { ok: true, script: { file: source.file, ...texts, entry, setup: onEngine, commands } };
+  const warnings = diagnostics(source, setup.warnings ?? []);
+  return { ok: true, script: { file: source.file, ...texts, entry, setup: onEngine, commands, warnings } };
 }
 
 const readLines = <P extends ProtocolTypes>(

@@ -7,6 +7,7 @@ import {
   fieldOf,
   longestSpan,
   oneOf,
+  readOneSpan,
   readSpan,
   readSwitch,
   refuse,
@@ -103,15 +104,14 @@ export const onOff = (initial: boolean): Setting<boolean> => ({
 /** A whole number of milliseconds. It reads `200`, `200ms` and `0.2s`, and writes `200`. */
 export function wholeMs(role: TimeRole, bounds: Bounds): NumberSetting {
   const { from, to, initial } = bounds;
-  const bare = whole(bounds);
   return {
-    ...bare,
+    ...whole(bounds),
     shape: { kind: 'time', role, unit: 'ms', isRange: false, limits: { from, to, isWhole: true } },
     read(field) {
-      if (!hasUnit(field)) return bare.read(field);
-      const span = spanIn(String(field.value), { from: milliseconds(from), to: milliseconds(to) });
+      if (field.value === undefined) return initial;
+      const span = spanIn(field, { from: milliseconds(from), to: milliseconds(to) });
       if (span !== null && span % 1000 === 0) return span / 1000;
-      return refuse(field, `scenario.millisecondsIn ${from}..${to}`) ?? initial;
+      return refuse(field, `scenario.${hasUnit(field) ? 'millisecondsIn' : 'numberIn'} ${from}..${to}`) ?? initial;
     },
   };
 }
@@ -140,11 +140,11 @@ export const range = (role: TimeRole, initial: MsRange): Setting<MsRange> => ({
   write: writeMsRange,
 });
 
-/** One such duration. Old files can have a range here, and then its start counts. */
+/** One such duration, of at least a millisecond. */
 export const span = (role: TimeRole, initial: number): Setting<number> => ({
   initial,
   shape: spanShape(role, false),
-  read: (field) => readMsRange(field, [initial, initial])[0],
+  read: (field) => readOneSpan(field, { from: milliseconds(1), otherwise: milliseconds(initial) }) / 1000,
   write: (value) => writeMsRange([value, value]),
 });
 

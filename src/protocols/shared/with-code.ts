@@ -13,7 +13,7 @@ export const withCode = <P extends ProtocolTypes>(dialect: Dialect<P>, protocol:
     const setup = dialect.readSetup(fields);
     if (given === undefined || !setup.ok) return setup;
     const code = readCode(given, setup.value, protocol);
-    return code.ok ? { ok: true, value: { ...setup.value, code: code.value } } : code;
+    return code.ok ? { ...setup, value: { ...setup.value, code: code.value } } : code;
   },
   writeSetup: (setup) => ({
     ...dialect.writeSetup(setup),

@@ -33,7 +33,7 @@ export type ReadSeat = Seat & Pick<TypedCard, 'entries'> & { readonly disk: Part
 export interface ReadStart {
   readonly seats: readonly ReadSeat[];
   readonly mistakes: readonly Mistake[];
-  /** The same for the fields of the settings. */
+  /** The same for the fields of the settings. Next to a result, they are only warnings. */
   readonly problems: readonly Problem[];
   /** How logs with two meanings were read. */
   readonly notes: readonly Sentence[];
@@ -73,7 +73,15 @@ export function readStart(draft: Draft, titles: Titles): ReadStart {
   });
   const parts = { fields, firstLine: 1, lines: [...opening, ...draft.commands] };
   const mistakes = draft.commands.length === 0 ? [] : mistakesInCommands(parts, draft.offer);
-  return { seats, notes, opening, problems, mistakes, result: { scenario: { id: ownId, parts }, setup: read.value } };
+  const warnings = read.warnings ?? [];
+  return {
+    seats,
+    notes,
+    opening,
+    problems: warnings,
+    mistakes,
+    result: { scenario: { id: ownId, parts }, setup: read.value },
+  };
 }
 
 function writeCards(draft: Draft): WrittenStart & Pick<ReadStart, 'seats' | 'notes'> {

@@ -9,7 +9,7 @@ import { cutScenario } from '../../../engine/scenario/front-matter';
 import type { Diagnostic } from '../../../engine/scenario/problem';
 import { readParts } from '../../../engine/scenario/script';
 
-/** The text of a scenario as the user has typed it. It has either a problem, or a scenario and a draft. */
+/** The text of a scenario as the user has typed it. Next to a scenario and a draft, its problem is only a warning. */
 export interface TypedScenario {
   readonly text: string;
   readonly problem: Diagnostic | null;
@@ -34,5 +34,5 @@ export function readText(text: string, offers: readonly BuildOffer[], titles: Ti
   if (!read.ok) return { ...wrong(read.problems), ...(refused && { refused }) };
   const offer = offers.find(({ entry }) => entry === read.script.entry);
   const draft = offer === undefined ? null : ownDraftOf(offer, read.script.setup, cut.parts, titles);
-  return { text, problem: null, scenario: { id: ownId, parts: cut.parts }, draft };
+  return { text, problem: read.script.warnings[0] ?? null, scenario: { id: ownId, parts: cut.parts }, draft };
 }

@@ -14,7 +14,7 @@ interface ScenarioFile {
   readonly notice: Notice | null;
 }
 
-/** Reads a scenario and runs it once, like the command line. A scenario can run even if an expectation fails. */
+/** Reads a scenario and runs it once, like the command line. A scenario can run even if an expectation fails, or with a warning. */
 export function readScenarioFile(source: Source, entries: readonly ProtocolEntry[]): ScenarioFile {
   const { file } = source;
   // An empty text is a valid scenario, but a file without a text is a mistake.
@@ -26,10 +26,11 @@ export function readScenarioFile(source: Source, entries: readonly ProtocolEntry
   const { refused, unreached, failedExpectations } = perform(read.script);
   const stopped = refused ?? unreached;
   if (stopped !== null) return mistake(stopped);
-  const [notice = null] = failedExpectations.map(({ command: { place, text }, outcome }): Notice => {
+  const [failure] = failedExpectations.map(({ command: { place, text }, outcome }): Notice => {
     const found = outcome.type === 'expected' ? outcome.found : '';
     return { kind: 'error', id: 'import.expectation', values: { file, line: place.line, wanted: text, found } };
   });
+  const notice = failure ?? mistake(read.script.warnings[0]).notice;
   return { scenario: { id: file.replace(/\.txt$/i, ''), parts: cut.parts }, notice };
 }
 

@@ -96,11 +96,16 @@ describe('a typed time', () => {
       ['０', '２０ ms'],
       [0, 20],
     ],
+    [
+      ['500us', '1,5'],
+      [0.5, 1.5],
+    ],
   ])('reads %j', (typed, value) => expect(readTyped(raft.latency, typed, t)).toEqual({ ok: true, value }));
 
   it.each([
     [raft.latency, ['', null], 'latency, one way: type a number from 0 to 60000 ms.'],
     [raft.latency, ['-1', null], 'latency, one way: type a number from 0 to 60000 ms.'],
+    [raft.disk, [null, '1,500'], 'disk write: type a number from 0 to 60000 ms.'],
     [raft.disk, [null, '61s'], 'disk write: type a number from 0 to 60000 ms.'],
     [raft.disk, ['9', '3'], 'disk write: the first number must not be larger than the second.'],
     [raft.heartbeat, ['150', null], 'The election timeout must be longer than the time between heartbeats.'],

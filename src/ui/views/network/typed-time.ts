@@ -1,5 +1,6 @@
 import type { Ends } from '../../../engine/contract/time-settings';
 import type { Translate } from '../../../engine/i18n/translator';
+import { readNumber, readTime } from '../../../engine/text/read-quantity';
 import { nameOf, type Slider, unitOf, withEnd } from './sliders';
 
 /** The texts in the fields of a slider. Null for a field that the user has not changed. */
@@ -30,9 +31,8 @@ function endsOf(slider: Slider, low: number | null, high: number | null): Ends {
   return high === null ? withEnd(slider, 'low', low) : [low, high];
 }
 
-/** Reads `200`, `200 ms` and `0.2s`, to the microsecond. Anything else is NaN. */
+/** The number in the unit of the slider, to three decimals. NaN if there is none. Ticks take no unit. */
 function numberIn(text: string, { unit }: Slider): number {
-  const [, digits, typedUnit] = /^(\d+\.?\d*|\.\d+) *(ms|s)?$/.exec(text.normalize('NFKC').trim().toLowerCase()) ?? [];
-  if (unit === 'ticks' && typedUnit !== undefined) return Number.NaN;
-  return Math.round(Number(digits) * (typedUnit === 's' ? 1e6 : 1e3)) / 1e3;
+  if (unit === 'ticks' && readNumber(text) === null) return Number.NaN;
+  return (readTime(text, { to: Number.POSITIVE_INFINITY }) ?? Number.NaN) / 1000;
 }

@@ -6,6 +6,7 @@ import {
   type Field,
   fieldOf,
   readCommon,
+  readFrom,
   wholeNumber,
   writeRules,
   writeTiming,
@@ -14,7 +15,7 @@ import { alwaysWritten, choice, onOff, readSettings, writeSettings } from '../..
 import { paxosCommit } from '../../model/commit/protocol';
 import { rules } from '../../model/commit/rules';
 import type { CommitConfig, CommitStable, PaxosCommit } from '../../model/commit/state';
-import { readBallot, readFrom, readQuorums, timeout } from '../dialect/setup-reader';
+import { readBallot, readQuorums, timeout } from '../dialect/setup-reader';
 import { writeQuorums } from '../dialect/setup-writer';
 
 export const most = { participants: 7, failures: 4, acceptors: 9 } as const;

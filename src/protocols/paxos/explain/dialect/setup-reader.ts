@@ -10,6 +10,7 @@ import {
   notBelow,
   oneOf,
   readCommon,
+  readFrom,
   refuse,
   wholeNumber,
 } from '../../../shared/fields';
@@ -58,10 +59,6 @@ export function readSetup(fields: Readonly<Record<string, unknown>>): Read<Setup
   };
   return readFrom(root, { protocol: 'paxos', config, ...setup, processes: aboveVotes(setup.processes, votes, config) });
 }
-
-/** The setup, if the front matter has no mistake. */
-export const readFrom = <S>({ problems }: Field, setup: S): Read<S> =>
-  problems.length === 0 ? { ok: true, value: setup } : { ok: false, problems };
 
 /** Reads what all variants for one value have: their processes with their disks. */
 export function readGroup(

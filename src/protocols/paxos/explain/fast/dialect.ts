@@ -1,7 +1,7 @@
 import type { Dialect } from '../../../../engine/contract/dialect';
 import type { Read } from '../../../../engine/kernel/read-result';
 import type { Setup } from '../../../../engine/kernel/world';
-import { checkKeys, type Field, fieldOf, isRecord, oneOf, wholeNumber } from '../../../shared/fields';
+import { checkKeys, type Field, fieldOf, isRecord, oneOf, readFrom, wholeNumber } from '../../../shared/fields';
 import { alwaysWritten, choice, readSettings, whole, writeSettings } from '../../../shared/settings';
 import { machines } from '../../model/fast/protocol';
 import { doFastMeet, namedSizes } from '../../model/fast/quorums';
@@ -14,7 +14,6 @@ import {
   checkVotes,
   patience,
   defaults as paxosDefaults,
-  readFrom,
   readGroup,
   refuseQuorums,
   timeout,

@@ -1,6 +1,6 @@
 import type { Read } from '../../../../engine/kernel/read-result';
 import type { Setup } from '../../../../engine/kernel/world';
-import { type Field, fieldOf, isRecord, readCommon, wholeNumber } from '../../../shared/fields';
+import { type Field, fieldOf, isRecord, readCommon, readFrom, wholeNumber } from '../../../shared/fields';
 import { alwaysWritten, choice, readSettings, wholeMs, writeSettings } from '../../../shared/settings';
 import { rules } from '../../model/multi/rules';
 import { noSlots, slotsFrom, withVote } from '../../model/multi/slots';
@@ -11,7 +11,6 @@ import {
   defaults,
   type ReadVote,
   readBallots,
-  readFrom,
   readProposal,
   readQuorums,
   readRoles,

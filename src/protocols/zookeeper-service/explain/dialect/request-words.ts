@@ -2,9 +2,8 @@ import type { VerbHelp } from '../../../../engine/contract/dialect';
 import { ownValue } from '../../../../engine/kernel/own-value';
 import type { ReadWords } from '../../../../engine/kernel/read-result';
 import type { Setup } from '../../../../engine/kernel/world';
-import { spanIn } from '../../../shared/fields';
 import { atEnd, fail, helpIn, meant, type Words } from '../../../shared/words';
-import { parametersOf, waits } from '../../model/recipes/program';
+import { parametersOf, readWait } from '../../model/recipes/program';
 import { recipesIn } from '../../model/recipes/run';
 import { fourLetterWords, isWord } from '../../model/server/four-letter-words';
 import { readCommand, verbNames } from '../../model/shell/commands';
@@ -50,7 +49,7 @@ export const requestVerbs: readonly VerbHelp[] = [
 const parameterChecks: Readonly<Record<string, readonly [fits: (value: string) => boolean, expected: string]>> = {
   path: [(value) => value.startsWith('/'), 'zookeeper.scenario.path'],
   mode: [(value) => value === 'R' || value === 'W', 'scenario.oneOf R, W'],
-  time: [(value) => value === '' || spanIn(value, waits) !== null, 'scenario.span'],
+  time: [(value) => value === '' || readWait(value) !== null, 'scenario.span'],
 };
 
 /** With a setup, it also checks the names of recipes and servers. */

@@ -2,7 +2,6 @@ import { milliseconds, type ProcessId, processId } from '../../../../engine/kern
 import type { Read } from '../../../../engine/kernel/read-result';
 import { slice } from '../../../../engine/kernel/vector';
 import type { Setup } from '../../../../engine/kernel/world';
-import { withUnits } from '../../../../engine/text/bare-times';
 import {
   checkKeys,
   elements,
@@ -11,7 +10,8 @@ import {
   isRecord,
   oneOf,
   readCommon,
-  readSpan,
+  readFrom,
+  readOneSpan,
   readSwitch,
   refuse,
   spanIn,
@@ -72,7 +72,7 @@ const only = (value: unknown, keys: readonly string[]) =>
 
 /** Reads the setup of the ensemble, and then what clients add to it. */
 export function readSetup(fields: Readonly<Record<string, unknown>>): Read<Setup<Service>> {
-  const root: Field = { value: fields, path: [], problems: [] };
+  const root: Field = { value: fields, path: [], problems: [], warnings: [] };
   const own = [...Object.keys(numbersFor(0)), ...Object.keys(defaultFeatures), 'superDigest', 'whitelist'];
   checkKeys(root, [...setupKeys, 'clients', 'spares', 'znodes', 'programs']);
   checkKeys(fieldOf(root, 'config'), [...configKeys, ...own]);
@@ -96,7 +96,7 @@ export function readSetup(fields: Readonly<Record<string, unknown>>): Read<Setup
     ),
   ];
   const value = { protocol: service.id, ...readCommon(root, defaults, service.rules), processes, config };
-  return root.problems.length === 0 ? { ok: true, value } : { ok: false, problems: root.problems };
+  return readFrom(root, value);
 }
 
 function withZnodes(stable: Stable, config: ServiceConfig): Stable {
@@ -181,7 +181,7 @@ function readClients(field: Field, members: readonly ProcessId[], all: readonly 
         name,
         servers,
         timeout: timeoutIn(fieldOf(own, 'timeout')),
-        callbacks: Math.round(readSpan(fieldOf(own, 'callbacks'), [milliseconds(0), milliseconds(0)])[0] / 1000),
+        callbacks: Math.round(readOneSpan(fieldOf(own, 'callbacks'), { from: 0, otherwise: 0 }) / 1000),
       },
       ...{ shuffle: flag('shuffle'), readOnly: flag('readOnly'), raw: flag('raw') },
       chroot: textIn(fieldOf(own, 'chroot'), isPath, 'zookeeper.scenario.path')?.replace(/^\/$/, '') ?? '',
@@ -203,8 +203,7 @@ function timeoutIn(field: Field): number {
   const span =
     field.value === undefined
       ? null
-      : (spanIn(withUnits(String(field.value)), timeouts) ??
-        refuse(field, `zookeeper.scenario.timeout ${timeouts.to / 1000}ms`));
+      : (spanIn(field, timeouts) ?? refuse(field, `zookeeper.scenario.timeout ${timeouts.to / 1000}ms`));
   return span === null ? clientDefaults.timeout : Math.round(span / 1000);
 }
 

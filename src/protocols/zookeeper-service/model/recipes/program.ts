@@ -1,5 +1,5 @@
 import { oncePer } from '../../../../engine/kernel/once-per';
-import { spanIn } from '../../../shared/fields';
+import { readTime } from '../../../../engine/text/read-quantity';
 import { meant, type Words } from '../../../shared/words';
 import type { ClientEvent } from '../client/state';
 import { readCommand, verbNames } from '../shell/commands';
@@ -71,7 +71,14 @@ function withoutComment(line: string): string {
 }
 
 /** A recipe waits at most a day. */
-export const waits = { to: 24 * 3600 * 1_000_000 };
+const waits = { to: 24 * 3600 * 1_000_000 };
+
+/**
+ * In microseconds. A recipe takes only the plain spelling, such as `1.5s`. The text can come from a variable, and in stored runs
+ * any other text has meant that there is no time.
+ */
+export const readWait = (text: string): number | null =>
+  /^-?\d{1,10}(?:\.\d{1,3})? ?(?:us|ms|s|min)$/.test(text) ? readTime(text, waits) : null;
 
 const isKnown = (word: string): boolean => !word.includes('$');
 const keywords = ['takes', 'goto', 'if', 'unless', 'on', 'wait', 'sleep', 'show', 'hold', 'end'];
@@ -124,14 +131,13 @@ function withWholeSpan(words: Words): Words {
   const start = words[0] === 'hold' ? 3 : 1;
   const span = words.slice(start).join('');
   const isSplit = ['wait', 'sleep', 'hold'].includes(words[0] ?? '') && words.length === start + 2;
-  return isSplit && /^[a-z]+$/.test(words.at(-1) ?? '') && spanIn(span, waits) !== null
+  return isSplit && /^[a-z]+$/.test(words.at(-1) ?? '') && readWait(span) !== null
     ? [...words.slice(0, start), span]
     : words;
 }
 
 function spanFault([span, more]: Words, isNeeded: boolean): Fault | null {
-  if (span === undefined ? isNeeded : isKnown(span) && spanIn(span, waits) === null)
-    return fault(span, 'scenario.span');
+  if (span === undefined ? isNeeded : isKnown(span) && readWait(span) === null) return fault(span, 'scenario.span');
   return more === undefined ? null : fault(more, 'scenario.endOfLine');
 }
 

@@ -1,5 +1,4 @@
 import { ownValue } from '../../../../engine/kernel/own-value';
-import { spanIn } from '../../../shared/fields';
 import { know, reach, startTimer, stopTimer } from '../../../shared/turn';
 import type { Words } from '../../../shared/words';
 import type { ErrorCode } from '../../../zookeeper/model/data/errors';
@@ -10,7 +9,7 @@ import { refused } from '../shell/output';
 import type { ServiceConfig, ServiceResult } from '../state';
 import { builtIn } from './built-in';
 import { recipeLimits } from './limits';
-import { holdKinds, type Line, linesOf, parametersOf, type Running, variablePattern, waits } from './program';
+import { holdKinds, type Line, linesOf, parametersOf, type Running, readWait, variablePattern } from './program';
 import { computed, inSequence, isTrue, lengthOf, textOf, type Value } from './values';
 
 /** A recipe of the scenario hides a built-in one with the same name. */
@@ -149,7 +148,7 @@ function perform(turn: ClientTurn, program: Running, line: Line): void {
   const values = valuesOf(program, words);
   const [first = '', ...rest] = values.map(textOf);
   const waitFor = (waitsFor: Running['waitsFor'], text = ''): void => {
-    const span = spanIn(text, waits);
+    const span = readWait(text);
     if (span !== null || waitsFor === 'time') startTimer(turn, 'sleep', (span ?? 0) / 1000);
     change(turn, { waitsFor });
   };
