@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { entries } from '../../src/cli/entries';
 import { shippedScenarios } from '../../src/cli/shipped';
+import { provideSandbox } from '../../src/engine/kernel/decision';
 import { frontMatterText } from '../../src/engine/runs/front-matter-text';
 import { networkOf, presetNetwork, presetOf } from '../../src/engine/runs/network';
 import { clusterOf, resizedCluster } from '../../src/engine/runs/resized-cluster';
@@ -9,6 +10,8 @@ import { perform } from '../../src/engine/scenario/play';
 import { sourceOf } from '../../src/state/player/source-fixture';
 import { moved, rulerOf, wantedByKey } from '../../src/ui/views/network/ruler';
 import { slidersOf } from '../../src/ui/views/network/sliders';
+import { sandbox } from '../rules/fixture';
+import samplesWithCode from '../stored-formats/code.json' with { type: 'json' };
 
 const own = [
   'protocol: raft, servers: 11, seed: 7, config: {snapshotAfter: 2}, rules: {commits-own-term: off}',
@@ -72,3 +75,11 @@ it.each(clusters.slice(0, own.length))('$id stays valid at both ends of every sl
       expect(networkOf(changed(cluster, network))).toEqual(network);
     }
 });
+
+it.each(samplesWithCode)(
+  'another network keeps the code that the user has written for $code.rule',
+  ({ scenario, code }) => {
+    provideSandbox(sandbox);
+    expect(changed(clusterOf(sourceOf('code', scenario), entries), { loss: 0.01 }).setup.code).toEqual(code);
+  },
+);
