@@ -19,7 +19,9 @@ export function experimentText(
     const drawing = experiments[spec.id].draw(own, { ...spec, variant });
     const { headline, reason, assumes } = drawing;
     return [
-      ...(hasAllRows && headline !== null ? [`${words(headline)}\n${words(reason)}`] : []),
+      ...(hasAllRows && headline !== null
+        ? [[headline, reason].flatMap((each) => (each ? words(each) : [])).join('\n')]
+        : []),
       tables[spec.id](drawing, words, own),
       words(assumes),
     ];

@@ -19,7 +19,11 @@ export async function chartFile({ chart, plan }: DrawnChart, format: ChartFormat
     return new Blob([resultsCsv(resultsOf(plan, measurementsFor(plan.spec)))], { type: 'text/csv' });
   const { figureFile, fontText, openEasel, rasterOf } = await import('../../features/share/pictures');
   const drawings = [
-    <Heading key="heading" headline={t(chart.headline ?? chart.question)} reason={t(chart.reason)} />,
+    <Heading
+      key="heading"
+      headline={t(chart.headline ?? chart.question)}
+      reason={chart.reason ? t(chart.reason) : ''}
+    />,
     <PrintedChart key="chart" chart={chart} {...room} />,
   ];
   const look = { title: t(chart.question), t, font: await fontText() };

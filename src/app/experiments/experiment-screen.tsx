@@ -48,9 +48,9 @@ function Chart({ spec }: { readonly spec: ChartSpec }): JSX.Element {
   const drawn = state.status === 'drawn' ? state : null;
   const { watched, isOpening, watch } = useWatching(printSpec(spec), drawn);
   const question = t(`experiments.${id}.question`);
-  const headline = drawn?.chart.headline ? t(drawn.chart.headline) : question;
+  const headline = drawn?.chart.headline && drawn.chart.reason ? t(drawn.chart.headline) : question;
   useHeading(question);
-  useSpeakerNotes(question, headline, drawn?.chart.headline ? t(drawn.chart.reason) : '');
+  useSpeakerNotes(question, headline, drawn?.chart.headline && drawn.chart.reason ? t(drawn.chart.reason) : '');
   const show = (next: ChartSpec): void => navigate(chartRoute(next));
   const variants = spec.setup === null ? variantsOf[id] : [];
   return (
@@ -114,7 +114,7 @@ function Reason({ chart, task }: ReasonProps): JSX.Element {
     <div className="experiment-reason">
       {chart && (
         <p data-hidden={progress ? true : undefined}>
-          {t(chart.reason)} {t('experiments.page.hint')}
+          {chart.reason && t(chart.reason)} {t('experiments.page.hint')}
         </p>
       )}
       {progress && <p>{progress}</p>}

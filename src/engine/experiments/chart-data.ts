@@ -6,7 +6,7 @@ export interface ChartData {
   /** The answer, with its numbers. Null until all runs are done. */
   readonly headline: Sentence | null;
   /** Why that is so. Like the headline, it gives the answer away. */
-  readonly reason: Sentence;
+  readonly reason: Sentence | null;
   readonly assumes: Sentence;
   readonly axis: Axis;
   /** The heads of the columns with the labels and with the summaries of the lanes. */

@@ -86,7 +86,7 @@ function ownWords([own]: readonly Lane[], setup: Fields): Words {
   return {
     headline:
       median && slowest ? say('outage.own.headline', { count: own?.dots.length ?? 0 }, { median, slowest }) : null,
-    reason: say('outage.own.reason'),
+    reason: null,
     assumes: say('outage.own.assumes', {}, { name }),
   };
 }

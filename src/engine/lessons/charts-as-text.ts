@@ -40,7 +40,7 @@ export function withResults(stop: PerformedStop, chart: ChartData, t: Translate)
       type: 'paragraph',
       line: 0,
       phrases: plain(
-        [headline ?? [], reason]
+        [headline ?? [], reason ?? []]
           .flat()
           .map((each) => t(each))
           .join(' '),

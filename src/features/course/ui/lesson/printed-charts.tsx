@@ -59,7 +59,7 @@ function ChartOnPaper({
     <>
       {!isHidden && headline && (
         <p>
-          <b>{t(headline)}</b> {t(reason)}
+          <b>{t(headline)}</b> {reason && t(reason)}
         </p>
       )}
       <PrintedChart chart={chart.value} isHidden={isHidden} {...room} />

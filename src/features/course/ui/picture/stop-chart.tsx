@@ -66,7 +66,8 @@ export function StopChart({ stop, spec, isTurned, kind, line = [], room }: StopC
           <p role="status" data-testid="stop-result">
             {!isSealed && chart?.headline && (
               <>
-                <strong>{t(chart.headline)}</strong> {line.length === 0 && kind !== 'phone' && t(chart.reason)}
+                <strong>{t(chart.headline)}</strong>{' '}
+                {line.length === 0 && kind !== 'phone' && chart.reason && t(chart.reason)}
               </>
             )}
           </p>
