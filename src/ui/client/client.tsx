@@ -4,7 +4,7 @@ import { instant } from '../../engine/kernel/ids';
 import { nameIn } from '../../engine/kernel/world';
 import { currentTrace, runUpTo } from '../../engine/runs/selectors';
 import { mainButton } from '../../state/page/suggestion';
-import { nextServer } from '../../state/player/acts/buttons';
+import { wiredServer } from '../../state/player/acts/wired-server';
 import { usePlayer, useThrottledPlayer } from '../../state/player/use-player';
 import { ActButton } from '../actions/buttons/act-button';
 import { LiveText } from '../controls/live-text';
@@ -37,7 +37,7 @@ export function Client({ design }: { readonly design: ClientDesign }): JSX.Eleme
   const step = usePlayer((state) => state.step);
   const isAsking = use(IsAsking);
   const hasCards = parts.cards !== undefined;
-  const next = usePlayer((state) => (parts.shortcuts ? nextServer(state) : undefined));
+  const next = usePlayer((state) => (parts.shortcuts ? wiredServer(state) : undefined));
   const hasChooser = parts.hasRead === true && design.write > 0;
   const past = useMemo(() => runUpTo(trace, step), [trace, step]);
   const key = useMemo(

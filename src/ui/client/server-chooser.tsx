@@ -2,7 +2,7 @@ import { type JSX, memo, useState } from 'react';
 import { useWords } from '../../engine/i18n/use-words';
 import { nameIn } from '../../engine/kernel/world';
 import { currentTrace } from '../../engine/runs/selectors';
-import { nextServer } from '../../state/player/acts/buttons';
+import { wiredServer } from '../../state/player/acts/wired-server';
 import { usePlayer } from '../../state/player/use-player';
 import { Chevron } from '../controls/chevron';
 import { late } from '../late/late';
@@ -14,7 +14,7 @@ export const ServerChooser = memo(function ServerChooser(): JSX.Element {
   const t = useWords();
   const [anchor, setAnchor] = useState<Element | null>(null);
   const name = usePlayer((state) => {
-    const server = nextServer(state);
+    const server = wiredServer(state);
     return server === null ? null : nameIn(currentTrace(state), server);
   });
   return (
