@@ -3,9 +3,10 @@ import { useWords } from '../../engine/i18n/use-words';
 import { Chevron } from '../controls/chevron';
 
 /** Lies over a headline whose reason has no room. A tap shows the reason and the suggestions, above the parts that follow. */
-export function ReasonToggle(): JSX.Element {
+export function ReasonToggle({ opensUnasked }: { readonly opensUnasked: boolean }): JSX.Element {
   const t = useWords();
-  const [isOpen, setOpen] = useState(false);
+  const [chosen, setOpen] = useState<boolean | null>(null);
+  const isOpen = chosen ?? opensUnasked;
   return (
     <button
       type="button"

@@ -147,7 +147,9 @@ function Told({ headline, tally, more, terms }: ToldProps): JSX.Element {
   return (
     <>
       {isPair ? <Caption /> : measures.kind === 'projector' && <Caption heading={heading} />}
-      {handheld !== null && boxes.reason.height === 0 && <ReasonToggle />}
+      {handheld !== null && boxes.reason.height === 0 && (
+        <ReasonToggle opensUnasked={headline.claim.namesCause === true} />
+      )}
       <Says
         saying={shown}
         isBroken={headline.claim.tone === 'broken'}
