@@ -88,7 +88,7 @@ describe('a read of ZooKeeper', () => {
     tryOut(player, suggestion(player.getState()));
     player.getState().toEnd();
     expect(lastReceipt(player.getState()).fate).toEqual({ type: 'stale' });
-    expect(reasons(player.getState())).toContain('ZooKeeper allows this in a new session');
+    expect(reasons(player.getState())).toContain('Another client can read old data');
   });
 });
 

@@ -105,7 +105,9 @@ it('says that a participant has aborted, also if it was never asked', async () =
 
 it('tells equal acts on several links once', async () => {
   const report = await reportText(played('protocol: raft', 'wait', 'slow S1 S2 5x; slow S1 S3 5x; slow S1 S4 5x'));
-  expect(report.split('\n## ')[0].match(/^\*\*.*/gm)).toEqual([expect.stringContaining('from S1 take 5 times')]);
+  expect(report.split('\n## ')[0].match(/^\*\*.*/gm)).toEqual([
+    expect.stringContaining('on three links of S1 take 5 times'),
+  ]);
 });
 
 it.each(['zookeeper', 'raft', 'paxos', 'multi-paxos', 'two-phase-commit', 'three-phase-commit', 'saga', 'outbox'])(

@@ -31,8 +31,8 @@ const tab = (id) => tabSources.find((each) => each.id === id);
 describe('a timeout that fires although its peer runs', () => {
   it('is blamed on late votes and not on a split, and later rounds add no headline', () => {
     expect(storyIn('slow-network').slice(-2)).toEqual([
-      'S1 times out, although S3 is running. | The votes take about 406 ms, longer than the election timeout of 174 ms.',
-      'So far, the cluster has no lasting leader. | The votes take about 398 ms, longer than the election timeout of 279 ms.',
+      'S1 times out, although S2 is running. | The votes take about 404 ms, longer than the election timeout of 150–300 ms.',
+      'So far, the cluster has no lasting leader. | The votes take about 404 ms, longer than the election timeout of 150–300 ms.',
     ]);
   });
 
@@ -97,6 +97,11 @@ describe('a timeout without such evidence', () => {
     ['too few are left', 'protocol: raft; servers: 3', 'run settled; crash S1; crash S2; run 2s'],
     ['a cut lies between', 'protocol: raft; timing: {loss: 1%}', 'run settled; isolate leader; run 1s'],
     ['the user has moved the timer', 'protocol: raft', 'run settled; timer S1 electionTimeout in 1ms; run 1s'],
+    [
+      'the user has fired the timer of a proposer',
+      'protocol: paxos',
+      'run 1ms; P1 propose x; run 1ms; timer P1 retry in 0ms; run 1s',
+    ],
     ['a participant is paused', 'protocol: two-phase-commit', 'run 1ms; pause P1; C transfer 10; run 1s'],
     [
       'the votes split by chance',

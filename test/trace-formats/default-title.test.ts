@@ -38,7 +38,7 @@ describe('the default title of a report', () => {
     [
       twoPhase,
       'C transfer 10; run 12ms; crash C; run 200ms; start C; run settled; C transfer 10; run settled',
-      /^C dies\. C restarts\. “transfer 10” got no answer, and it was aborted\.$/,
+      /^C dies\. C restarts\. The earlier “transfer 10” got no answer, and it was aborted\.$/,
     ],
     [
       'protocol: saga',

@@ -159,7 +159,7 @@ describe('a report', () => {
     expect(told('network')).toEqual(
       expect.arrayContaining([
         'Messages from S1 no longer reach S3.',
-        'Messages between S1 and S3 now take 5–9 ms.',
+        'Messages between S1 and S3 now take 10–18 ms.',
         'The network splits: S1 S2 / S3 S4 / S5.',
         'The network heals for S1.',
       ]),

@@ -37,5 +37,7 @@ export interface Awaited<P extends ProtocolTypes> {
   /** Why a peer says No. With `rival`, it has voted for another candidate. */
   refusalOf?(peer: Process<P>): 'rival' | 'other' | null;
   /** The range in milliseconds from which all rivals draw this timeout. */
-  readonly range?: readonly [number, number];
+  readonly range?: readonly [number, number] | undefined;
+  /** Only if the timer spans exactly one question and its answer. With `writesFirst`, the question waits for the own disk. */
+  readonly round?: { readonly writesFirst: boolean };
 }

@@ -1,7 +1,26 @@
 import type { Act } from './act';
-import type { ProcessId } from './ids';
+import { duration, type ProcessId } from './ids';
 import type { ProtocolTypes } from './protocol';
-import { type Link, positionOf, type Timing, type World } from './world';
+import { type Link, positionOf, type Range, type Timing, type World } from './world';
+
+/** How long a message takes on a link. Two kinds of acts change that: one sets the latency, and one multiplies it. */
+export const timeOf = <P extends ProtocolTypes>({ latency: [low, high], slowness }: Link<P>): Range => [
+  duration(Math.round(low * slowness)),
+  duration(Math.round(high * slowness)),
+];
+
+/** The range that spans the links between two groups of processes. */
+export function timeBetween<P extends ProtocolTypes>(
+  world: World<P>,
+  some: readonly ProcessId[],
+  others: readonly ProcessId[],
+): Range {
+  const ends = some.flatMap((from) => others.flatMap((to) => (from === to ? [] : timeOf(linkOf(world, from, to)))));
+  return [duration(Math.min(...ends)), duration(Math.max(...ends))];
+}
+
+export const linkOf = <P extends ProtocolTypes>(world: World<P>, from: ProcessId, to: ProcessId): Link<P> =>
+  world.links[positionOf(world, from)]?.[positionOf(world, to)] as Link<P>;
 
 export const hasUsualLatency = <P extends ProtocolTypes>({ latency }: Link<P>, timing: Timing): boolean =>
   latency[0] === timing.latency[0] && latency[1] === timing.latency[1];

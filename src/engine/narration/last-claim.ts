@@ -7,7 +7,15 @@ import type { Facts, ProtocolTypes } from '../kernel/protocol';
 import type { Sentence } from '../kernel/sentence';
 import { last } from '../kernel/vector';
 import { nameIn, processOf } from '../kernel/world';
-import { byImportance, fateSentence, fatesSentence, isAlarm, isNews, type Words } from '../story/fate-sentences';
+import {
+  byImportance,
+  fateSentence,
+  fatesSentence,
+  isAlarm,
+  isNews,
+  type Words,
+  withNamesakes,
+} from '../story/fate-sentences';
 import { interruptedRequests, isFaultOrRepair, isOpen } from '../story/interrupted';
 import { standingOf } from '../story/standing';
 
@@ -34,7 +42,7 @@ const say = (id: string, values: Facts = {}): Sentence => ({ id: `story.end.${id
 export function lastClaim(end: StoryEnd, words: Words): Claim {
   const { past, entry, told, chosen } = end;
   if (told.tone === 'broken' || isByHand(past.head.world)) return told;
-  const receipts = byImportance(interruptedRequests(past, entry));
+  const receipts = byImportance(withNamesakes(interruptedRequests(past, entry), end, words));
   // The cause of a timeout needs both lines.
   if (told.namesCause && !receipts.some(isAlarm)) return told;
   const news = receipts.filter(isNews);
@@ -80,7 +88,8 @@ function standingClaim(
   const act = last(past.interventions)?.act;
   const hasWaitBelow = wait !== null && because?.id === wait.reason.id;
   const isDetail = kind.startsWith('act.') || kind === 'restored' || story.asides?.includes(kind) === true;
-  const hasMetFault = wait !== null || interrupted.length > 0 || (act !== undefined && isFaultOrRepair(act));
+  const hasMetFault =
+    wait !== null || interrupted.length > 0 || (act !== undefined && isFaultOrRepair(act, past.setup.timing));
   // News takes the line below, so a wait that is told only there must move up.
   const isMoved = interrupted.some(isNews)
     ? isDetail || (hasWaitBelow && !wait.explains.includes(kind))

@@ -1,3 +1,4 @@
+import { lastingDelay } from '../contract/round-trips';
 import type { Story } from '../contract/story';
 import type { Awaited, Timeouts } from '../contract/timeouts';
 import { isByHand } from '../kernel/by-hand';
@@ -5,7 +6,7 @@ import type { ProcessId, StepIndex } from '../kernel/ids';
 import type { ProtocolTypes } from '../kernel/protocol';
 import { worldAt } from '../kernel/run';
 import type { Step, Trace } from '../kernel/trace';
-import { at, slice } from '../kernel/vector';
+import { at, slice, toArray } from '../kernel/vector';
 import { isRunning, processOf, type World } from '../kernel/world';
 import { type Evidence, evidenceFor } from './timeout-evidence';
 
@@ -68,9 +69,16 @@ function explained<P extends ProtocolTypes>(
   const since = isRunning(self) ? self.timers[timer]?.startedAt : undefined;
   if (!isRunning(self) || since === undefined) return null;
   const awaited = timeouts.awaitedBy(self, timer, world);
-  const evidence = awaited && evidenceFor({ trace, step, world, self, since, awaited });
-  if (awaited === null || evidence === null) return null;
-  const isSameRound = previous !== null && since < previous.roundEndedAt;
+  if (awaited === null) return null;
+  const wait = { trace, step, world, self, since, awaited };
+  const seen = evidenceFor(wait);
+  const isMoved = toArray(trace.interventions).some(
+    ({ act, at: when }) => act.type === 'timer' && act.process === self.id && since <= when && when <= step.at,
+  );
+  const evidence = (isMoved ? null : lastingDelay(wait, step.at - since)) ?? seen;
+  if (evidence === null) return null;
+  // Stored runs end after a number of rounds, so only a timeout with evidence in the trace can begin one.
+  const isSameRound = seen === null || (previous !== null && since < previous.roundEndedAt);
   return {
     step: step.index,
     process: self.id,
@@ -80,6 +88,6 @@ function explained<P extends ProtocolTypes>(
     waited: step.at - since,
     evidence,
     round: (previous?.round ?? 0) + (isSameRound ? 0 : 1),
-    roundEndedAt: isSameRound ? previous.roundEndedAt : step.at,
+    roundEndedAt: isSameRound ? (previous?.roundEndedAt ?? 0) : step.at,
   };
 }

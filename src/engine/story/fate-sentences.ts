@@ -1,9 +1,15 @@
+import type { ProtocolEntry } from '../contract/entry';
 import type { Fate, Receipt } from '../contract/receipt';
+import type { Past } from '../contract/story';
+import type { ProtocolTypes } from '../kernel/protocol';
 import type { Sentence } from '../kernel/sentence';
 import { isOpen } from './interrupted';
-import { fateText, tagOf } from './receipts';
+import { fateText, lastReceipts, tagOf } from './receipts';
 
 export type Words = (sentence: Sentence) => string;
+
+/** With `isEarlier`, a later request has the same name. */
+type NamedReceipt = Receipt & { readonly isEarlier?: boolean };
 
 const ranks: readonly (Fate['type'] | 'open')[] = [
   'inconsistent',
@@ -29,14 +35,30 @@ export const isNews = (receipt: Receipt): boolean => isOpen(receipt) || tagOf(re
 export const byImportance = (receipts: readonly Receipt[]): readonly Receipt[] =>
   receipts.toReversed().sort((a, b) => ranks.indexOf(typeOf(a)) - ranks.indexOf(typeOf(b)));
 
+/** As many as the client lists. */
+const mostCompared = 12;
+
+/** Marks each receipt that a reader could take for a later one. */
+export function withNamesakes(
+  receipts: readonly Receipt[],
+  { past, entry }: { readonly past: Past<ProtocolTypes>; readonly entry: ProtocolEntry },
+  words: Words,
+): readonly NamedReceipt[] {
+  const newest = receipts.length === 0 ? [] : lastReceipts(past, entry, mostCompared);
+  return receipts.map((receipt) => {
+    const isEarlier = newest.some((each) => each.id > receipt.id && nameOf(each, words) === nameOf(receipt, words));
+    return isEarlier ? { ...receipt, isEarlier } : receipt;
+  });
+}
+
 /** What the client has heard of a request, and what is true of it. */
-export const fateSentence = (receipt: Receipt, words: Words): Sentence => ({
+export const fateSentence = (receipt: NamedReceipt, words: Words): Sentence => ({
   id: `story.end.${typeOf(receipt)}`,
-  values: { ...receipt.fate, heard: receipt.heard, request: nameOf(receipt, words) },
+  values: { ...receipt.fate, heard: receipt.heard, ...requestIn(receipt, words) },
 });
 
 /** A few requests by name, and more by their number for each fate. */
-export function fatesSentence(id: 'also' | 'requests', receipts: readonly Receipt[], words: Words): Sentence {
+export function fatesSentence(id: 'also' | 'requests', receipts: readonly NamedReceipt[], words: Words): Sentence {
   const fateOf = ({ fate }: Receipt): string =>
     words(fate ? fateText(fate) : { id: 'story.end.undecided', values: {} });
   const groups =
@@ -45,11 +67,16 @@ export function fatesSentence(id: 'also' | 'requests', receipts: readonly Receip
       : receipts.map((each) => [each]);
   const parts = groups.flatMap(([first, ...more]) => {
     if (first === undefined) return [];
-    const values = { request: nameOf(first, words), count: more.length + 1, fate: fateOf(first) };
+    const values = { ...requestIn(first, words), count: more.length + 1, fate: fateOf(first) };
     return words({ id: 'story.end.other', values });
   });
   return { id: `story.end.${id}`, values: { parts } };
 }
+
+const requestIn = (receipt: NamedReceipt, words: Words): Sentence['values'] => ({
+  request: nameOf(receipt, words),
+  ...(receipt.isEarlier && { isEarlier: true }),
+});
 
 function nameOf({ name }: Receipt, words: Words): string {
   const text = words(name);

@@ -1,19 +1,21 @@
 import type { ProtocolEntry } from '../contract/entry';
+import { isFault } from '../contract/fault';
 import type { Receipt } from '../contract/receipt';
 import type { Past } from '../contract/story';
 import type { Act } from '../kernel/act';
 import type { ProtocolTypes } from '../kernel/protocol';
 import { rewind, worldAt } from '../kernel/run';
 import { at, toArray } from '../kernel/vector';
+import type { Timing } from '../kernel/world';
 import { receiptOf } from './receipts';
 
 type AnyPast = Past<ProtocolTypes>;
 
-const faults: readonly string[] = ['crash', 'die', 'pause', 'wipe', 'partition', 'cut', 'drop'];
-const repairs: readonly string[] = ['start', 'resume', 'heal'];
+type ActTest = (act: Act<ProtocolTypes>, timing: Timing) => boolean;
 
-export const isFaultOrRepair = ({ type }: Act<ProtocolTypes>): boolean =>
-  faults.includes(type) || repairs.includes(type);
+const isRepair: ActTest = ({ type }) => type === 'start' || type === 'resume' || type === 'heal';
+
+export const isFaultOrRepair: ActTest = (act, timing) => isFault(act, timing) || isRepair(act, timing);
 
 /** How far it looks back. Each act and each request can cost a replay. */
 const most = { acts: 40, requests: 20 };
@@ -25,9 +27,9 @@ const most = { acts: 40, requests: 20 };
 export function interruptedRequests(past: AnyPast, entry: ProtocolEntry): readonly Receipt[] {
   const { requests } = past.head.world;
   const acts = toArray(past.interventions);
-  const hasAct = (types: readonly string[], after: number, until: number | null = null): boolean =>
-    acts.some(({ act, step }) => step > after && step <= (until ?? step) && types.includes(act.type));
-  if (requests.length === 0 || !hasAct(faults, -1)) return [];
+  const hasAct = (isMeant: ActTest, after: number, until: number | null = null): boolean =>
+    acts.some(({ act, step }) => step > after && step <= (until ?? step) && isMeant(act, past.setup.timing));
+  if (requests.length === 0 || !hasAct(isFault, -1)) return [];
   const before = lastRest(past, entry);
   const isInterrupted = (receipt: Receipt): boolean => {
     const { id, askedAt, heard, heardAt, fate } = receipt;
@@ -35,10 +37,10 @@ export function interruptedRequests(past: AnyPast, entry: ProtocolEntry): readon
     if (heardAt === askedAt) return false;
     const isUnanswered = heard === 'waiting' || heard === 'noAnswer';
     if (askedAt >= before.steps.length)
-      return isUnanswered || (fate !== null && (hasAct(faults, askedAt) || hasAct(repairs, askedAt, heardAt)));
+      return isUnanswered || (fate !== null && (hasAct(isFault, askedAt) || hasAct(isRepair, askedAt, heardAt)));
     const old = receiptOf(before, entry, id);
     if (fate !== null && (fate.type !== old.fate?.type || heard !== old.heard)) return true;
-    return isOpen(receipt) && hasAct([...faults, ...repairs], before.steps.length - 1);
+    return isOpen(receipt) && hasAct(isFaultOrRepair, before.steps.length - 1);
   };
   return toArray(requests, Math.max(0, requests.length - most.requests))
     .filter((asked) => entry.story.receipts && !entry.story.receipts.truth(past, asked).isRead)

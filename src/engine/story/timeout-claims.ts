@@ -1,8 +1,10 @@
+import type { Delay } from '../contract/round-trips';
 import type { Claim, Past, Story } from '../contract/story';
 import type { ProtocolTypes } from '../kernel/protocol';
 import type { Sentence } from '../kernel/sentence';
 import { last } from '../kernel/vector';
-import { nameIn } from '../kernel/world';
+import { nameIn, processOf } from '../kernel/world';
+import { rangeText } from '../text/range-text';
 import { type ExplainedTimeout, mostRounds } from './failed-rounds';
 
 export const timeoutKind = 'timeout';
@@ -37,7 +39,9 @@ export function withTimeoutCause<P extends ProtocolTypes>(
   }
   const rest = news === null || story.timeouts?.lacks === undefined ? fold : null;
   if (!isNow) return { claim: news, fold: rest };
-  if (news === null) return { claim: roundsClaim(timeout, past, story), fold: null };
+  // An earlier claim can return when a later one ends. This timeout is not its cause.
+  const isEarlier = news?.tone === 'plain' && Number(news.step) < timeout.step;
+  if (news === null || isEarlier) return { claim: roundsClaim(timeout, past, story), fold: null };
   // An alarm matters more than the cause of the timeout.
   const keepsReason = news.tone === 'broken';
   return { claim: keepsReason ? news : { ...news, because: causeOf(timeout, past), namesCause: true }, fold: rest };
@@ -72,9 +76,9 @@ function roundsClaim<P extends ProtocolTypes>(timeout: ExplainedTimeout, past: P
 function causeOf<P extends ProtocolTypes>(timeout: ExplainedTimeout, past: Past<P>): Sentence {
   const { evidence, what, setting, ticks, waited } = timeout;
   const values = { ...namesIn(timeout, past), what };
-  const limit = ticks
-    ? { setting, isTicks: true, ticks: ticks.count, time: `${ticks.ms} ms` }
-    : { setting, time: timeText(waited, Math.floor) };
+  const [shortest, longest] = ('timeouts' in evidence && evidence.timeouts) || [waited, waited];
+  const time = shortest === longest ? timeoutText(longest) : rangeText([Math.round(shortest), Math.round(longest)]);
+  const limit = ticks ? { setting, isTicks: true, ticks: ticks.count, time: `${ticks.ms} ms` } : { setting, time };
   switch (evidence.cause) {
     case 'lost':
       return say('lost', { ...values, count: evidence.count });
@@ -89,8 +93,9 @@ function causeOf<P extends ProtocolTypes>(timeout: ExplainedTimeout, past: Past<
       return say(evidence.cause, {
         ...values,
         ...limit,
-        needs: timeText(evidence.needs, Math.ceil),
+        needs: delayText(evidence.needs),
         owner: nameIn(past, evidence.slowestDisk),
+        isOneDisk: isOnlySlowDisk(past, evidence),
       });
   }
 }
@@ -101,11 +106,26 @@ const namesIn = <P extends ProtocolTypes>({ process, evidence: { peers } }: Expl
   peers: peers.length,
 });
 
-/** The longer of two times is rounded up and the shorter one down, so that they never look equal. */
-function timeText(microseconds: number, round: (value: number) => number): string {
+/** Whether the user has slowed the disk that matters most, and none of the other peers' disks. */
+const isOnlySlowDisk = <P extends ProtocolTypes>(
+  { head: { world } }: Past<P>,
+  { peers, slowestDisk }: Delay,
+): boolean =>
+  [slowestDisk, ...peers].every((id) => Number(processOf(world, id)?.disk.slowness) > 1 === (id === slowestDisk));
+
+/** A delay is rounded up and a timeout down, so that they never look equal. */
+function delayText(microseconds: number): string {
   const ms = microseconds / 1000;
-  if (ms < 10) return `${round(ms * 10) / 10} ms`;
-  return ms < 1000 ? `${round(ms)} ms` : `${round(ms / 100) / 10} s`;
+  if (ms < 10) return `${Math.ceil(ms * 10) / 10} ms`;
+  if (ms < 1000) return `${Math.ceil(ms)} ms`;
+  return `${ms < 10_000 ? Math.ceil(ms / 10) / 100 : Math.ceil(ms / 100) / 10} s`;
+}
+
+/** It has all the digits that a setting can have. */
+function timeoutText(microseconds: number): string {
+  if (microseconds < 10_000) return `${Math.floor(microseconds / 100) / 10} ms`;
+  const ms = Math.floor(microseconds / 1000);
+  return ms >= 1000 && ms % 10 === 0 ? `${ms / 1000} s` : `${ms.toLocaleString('en')} ms`;
 }
 
 const say = (id: string, values: Sentence['values']): Sentence => ({ id: `timeouts.${id}`, values });

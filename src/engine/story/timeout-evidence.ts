@@ -1,30 +1,27 @@
-import type { Awaited } from '../contract/timeouts';
+import { type Delay, mean, peersInReach, usualDelay, type Wait } from '../contract/round-trips';
 import { unordered } from '../kernel/agenda';
 import type { ProcessId, StepIndex } from '../kernel/ids';
 import type { ProtocolTypes } from '../kernel/protocol';
+import { linkOf, timeOf } from '../kernel/timing-changes';
 import type { Step, Trace } from '../kernel/trace';
 import { at } from '../kernel/vector';
-import { type Link, type Process, positionOf, processOf, type Range, type World } from '../kernel/world';
+import type { Process, World } from '../kernel/world';
 
 /** What kept the messages of running peers away until a timeout fired. Times are in microseconds. */
 export type Evidence = { readonly peers: readonly ProcessId[] } & (
   | { readonly cause: 'lost'; readonly count: number }
   /** A stream shows a loss only as a delay. */
   | { readonly cause: 'stalled' }
-  /** `needs` counts from the start of the timer. What has not begun yet counts with its mean. */
-  | { readonly cause: 'late' | 'disk'; readonly needs: number; readonly slowestDisk: ProcessId }
+  | Delay
   /** The candidates time out together, before any of them can hear of another. */
   | { readonly cause: 'alike'; readonly range: readonly [number, number] }
 );
 
 /** A wait that a timer has ended. `world` is the world before `step`. */
-export interface EndedWait<P extends ProtocolTypes> {
+export interface EndedWait<P extends ProtocolTypes> extends Wait<P> {
   readonly trace: Trace<P>;
   readonly step: Step<P>;
-  readonly world: World<P>;
-  readonly self: Process<P>;
   readonly since: number;
-  readonly awaited: Awaited<P>;
 }
 
 /**
@@ -32,14 +29,10 @@ export interface EndedWait<P extends ProtocolTypes> {
  * can be reached. It reads no step after the timeout. Removing the obstacle need not help, because another can stand behind it.
  */
 export function evidenceFor<P extends ProtocolTypes>(wait: EndedWait<P>): Evidence | null {
-  const { awaited, world, self } = wait;
+  const { awaited, step, since } = wait;
   const packets = packetsOf(wait);
   if (packets === null || awaited.need < 1) return null;
-  const obstacles = awaited.from.flatMap((id) => {
-    const peer = processOf(world, id);
-    const isInReach = peer?.status === 'up' && !linkOf(world, id, self.id).cut && !linkOf(world, self.id, id).cut;
-    return isInReach ? (obstacleAt(peer, wait, packets) ?? []) : [];
-  });
+  const obstacles = peersInReach(wait).flatMap((peer) => obstacleAt(peer, wait, packets) ?? []);
   const late = obstacles.filter((each) => each.type === 'late').sort((a, b) => a.needs - b.needs);
   const lost = obstacles.filter((each) => each.type === 'lost');
   const decisive = late[awaited.need - 1];
@@ -50,7 +43,9 @@ export function evidenceFor<P extends ProtocolTypes>(wait: EndedWait<P>): Eviden
   }
   if (late.length + lost.length >= awaited.need)
     return { cause: 'lost', peers: lost.map(({ peer }) => peer), count: sum(lost.map(({ count }) => count)) };
-  return obstacles.length >= awaited.need ? alikeTimeouts(wait, obstacles) : null;
+  const alike = obstacles.length >= awaited.need ? alikeTimeouts(wait, obstacles) : null;
+  // The votes of rivals matter only if a Yes would have come in time.
+  return alike && (usualDelay(wait, step.at - since) ?? alike);
 }
 
 type Obstacle = { readonly peer: ProcessId } & (
@@ -64,7 +59,6 @@ type Obstacle = { readonly peer: ProcessId } & (
   | { readonly type: 'rival' }
 );
 
-/** A refusal is the obstacle only if a Yes would have come in time. */
 function obstacleAt<P extends ProtocolTypes>(
   peer: Process<P>,
   wait: EndedWait<P>,
@@ -83,10 +77,14 @@ function obstacleAt<P extends ProtocolTypes>(
   const hasAnswered = answer === undefined && answers.some(({ fate }) => fate === 'arrived');
   const way = count === 0 && !hasAnswered ? wayOf(peer, wait, question, answer) : null;
   if (way !== null) {
-    const { needs, network, disk, ownDisk, resent } = way;
+    // That answer can belong to an earlier question, and then it says nothing about the time that this one takes.
+    const isOlder = awaited.round && answer && !(question && question.at <= answer.sentAt);
+    const { needs, network, disk, ownDisk, resent } = isOlder
+      ? (wayOf(peer, wait, question, undefined) ?? meanWay(peer, wait))
+      : way;
     const isStalled = resent > 0 && needs - resent < step.at - since;
     // A peer can also have spent most of the time waiting for others.
-    const isDisk = disk > Math.max(network, needs - network - disk);
+    const isDisk = network < step.at - since && disk > Math.max(network, needs - network - disk);
     const cause = isStalled ? 'stalled' : isDisk ? 'disk' : 'late';
     return { peer: peer.id, type: 'late', needs, cause, slowestDisk: 2 * ownDisk > disk ? self.id : peer.id };
   }
@@ -139,6 +137,12 @@ function wayOf<P extends ProtocolTypes>(
   const peerDisk = (awaited.isHeldBy?.(peer) ?? awaited.needsDisk) ? diskFreeAt(world, peer) : null;
   const blockedAt = Math.max(asked?.at ?? since, peer.disk.writing?.since ?? since);
   return peerDisk === null ? null : rest(blockedAt, back, peerDisk - blockedAt);
+}
+
+function meanWay<P extends ProtocolTypes>(peer: Process<P>, { world, self, awaited, step, since }: EndedWait<P>): Way {
+  const network = flightTime(world, self.id, peer.id) + flightTime(world, peer.id, self.id);
+  const disk = awaited.needsDisk ? writeTime(world, peer) : 0;
+  return { needs: Math.max(network + disk, step.at - since + 1), network, disk, ownDisk: 0, resent: 0 };
 }
 
 /** Rivals split the vote if their timers end closer together than a request for votes takes. */
@@ -207,9 +211,9 @@ function diskTimeBefore<P extends ProtocolTypes>(
 }
 
 function resentTime<P extends ProtocolTypes>({ from, to, sentAt, at, isOnStream }: Packet<P>, world: World<P>): number {
-  const { loss, latency, slowness } = linkOf(world, from, to);
+  const link = linkOf(world, from, to);
   // Each step takes a microsecond, so a packet can be a little later than the longest latency.
-  const isHeldUp = isOnStream && loss > 0 && at - sentAt > latency[1] * slowness + 1000;
+  const isHeldUp = isOnStream && link.loss > 0 && at - sentAt > timeOf(link)[1] + 1000;
   return isHeldUp ? at - sentAt - flightTime(world, from, to) : 0;
 }
 
@@ -218,16 +222,10 @@ const diskFreeAt = <P extends ProtocolTypes>({ agenda }: World<P>, { id, incarna
   unordered(agenda).find((item) => item.type === 'synced' && item.process === id && item.incarnation === incarnation)
     ?.at ?? null;
 
-const linkOf = <P extends ProtocolTypes>(world: World<P>, from: ProcessId, to: ProcessId): Link<P> =>
-  world.links[positionOf(world, from)]?.[positionOf(world, to)] as Link<P>;
-
-function flightTime<P extends ProtocolTypes>(world: World<P>, from: ProcessId, to: ProcessId): number {
-  const { latency, slowness } = linkOf(world, from, to);
-  return mean(latency) * slowness;
-}
+const flightTime = <P extends ProtocolTypes>(world: World<P>, from: ProcessId, to: ProcessId): number =>
+  mean(timeOf(linkOf(world, from, to)));
 
 const writeTime = <P extends ProtocolTypes>({ setup }: World<P>, { disk }: Process<P>): number =>
   mean(setup.timing.disk) * disk.slowness;
 
-const mean = ([low, high]: Range): number => (low + high) / 2;
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, each) => total + each, 0);

@@ -1,10 +1,12 @@
 import { isHoldBack } from '../../engine/contract/crash-point';
+import { faultOf } from '../../engine/contract/fault';
 import type { Claim, Past } from '../../engine/contract/story';
 import type { Act } from '../../engine/kernel/act';
 import type { MessageId, ProcessId } from '../../engine/kernel/ids';
 import type { Facts, ProtocolTypes } from '../../engine/kernel/protocol';
 import { worldAt } from '../../engine/kernel/run';
 import type { Sentence } from '../../engine/kernel/sentence';
+import { timeBetween } from '../../engine/kernel/timing-changes';
 import { last, toArray } from '../../engine/kernel/vector';
 import { hasCutLink, isRunning, nameIn, positionOf, processOf, sidesOf, type World } from '../../engine/kernel/world';
 import { rangeText } from '../../engine/text/range-text';
@@ -46,8 +48,9 @@ export function actClaims<P extends ProtocolTypes>(
   const id = `story.act.${act.type}`;
   const values = { ...valuesOf(past, act, request), ...(act.type === 'partition' && parts(past, voters, act.heals)) };
   const chapter = chapters[act.type];
-  const isExplained = explained.has(act.type) || (act.type === 'slowLink' && act.factor > 1 && 'fast' in values);
-  const because: Sentence | null = isExplained ? general(`${id}.because`, values) : whyUnanswered(past, act);
+  const because: Sentence | null = explained.has(act.type)
+    ? general(`${id}.because`, values)
+    : whyUnanswered(past, act);
   // Neighbours with the same title are one chapter, so a title has only the values that it shows.
   const shown: Facts = 'name' in values ? { name: values.name } : {};
   const title = chapter === undefined ? null : { id: `story.chapter.${chapter}`, values: shown };
@@ -64,8 +67,8 @@ export function actClaims<P extends ProtocolTypes>(
 }
 
 /** Whether the user has stopped a process or cut a link. Other acts, such as a slow link, can only prepare a run. */
-export const hasFaultAct = <P extends ProtocolTypes>({ interventions }: Past<P>): boolean =>
-  toArray(interventions).some(({ act }) => act.type !== 'start' && act.type in chapters);
+export const hasFaultAct = <P extends ProtocolTypes>({ interventions, setup }: Past<P>): boolean =>
+  toArray(interventions).some(({ act }) => faultOf(act, setup.timing) === 'failure');
 
 /** Why a client waits for a process that does not run. */
 function whyUnanswered<P extends ProtocolTypes>({ head: { world } }: Past<P>, act: Act<P>): Sentence | null {
@@ -91,7 +94,9 @@ function aboutMessages<P extends ProtocolTypes>(past: Past<P>, id: MessageId): r
 /** `kind` says whether a cut stops both directions. */
 function linkValues<P extends ProtocolTypes>(past: Past<P>): Facts {
   const meant = linksAtOnce(past);
-  return { ...namesOf(past, meant), kind: meant?.what ?? null };
+  const time: Facts =
+    meant?.type === 'latency' ? { time: rangeText(timeBetween(past.head.world, meant.from, meant.to)) } : {};
+  return { ...namesOf(past, meant), ...time, kind: meant?.what ?? null };
 }
 
 const cutsIn = <P extends ProtocolTypes>({ links }: World<P>): number => links.flat().filter(({ cut }) => cut).length;
@@ -106,8 +111,6 @@ function valuesOf<P extends ProtocolTypes>(
     ...(act.type === 'start' && { isAgain: Number(processOf(past.head.world, act.process)?.incarnation) > 1 }),
     ...('from' in act && { from: nameIn(past, act.from), to: nameIn(past, act.to) }),
     ...((act.type === 'cut' || act.type === 'latency') && linkValues(past)),
-    ...(act.type === 'slowLink' && fastFrom(past, act.from)),
-    ...(act.type === 'latency' && { time: rangeText(act.range) }),
     ...(act.type === 'byHand' && { isOn: act.isOn }),
     ...('share' in act && { percent: Math.round(act.share * 100) }),
     ...(act.type === 'request' && { request: request(act.request) }),
@@ -116,21 +119,20 @@ function valuesOf<P extends ProtocolTypes>(
   };
 }
 
-/** Several links are often slowed one by one. Then this names only their sender. */
+/** Several links are often slowed one by one. Then this names their common end, and counts them. */
 function speedOf<P extends ProtocolTypes>(past: Past<P>, act: Extract<Act<P>, { readonly factor: number }>): Facts {
   const { factor } = act;
   const speed = { factor, kind: factor === 1 ? 'normal' : factor > 1 ? 'slow' : 'fast' };
   if (act.type !== 'slowLink') return { ...speed, name: nameIn(past, act.process) };
   const links = past.head.world.links[positionOf(past.head.world, act.from)] ?? [];
-  const isOnly = factor !== 1 && links.filter(({ slowness }) => slowness === factor).length === 1;
-  return { ...speed, name: nameIn(past, act.from), to: isOnly ? nameIn(past, act.to) : 'all' };
-}
-
-/** Who still gets the messages of a process as fast as before. */
-function fastFrom<P extends ProtocolTypes>({ head: { world } }: Past<P>, from: ProcessId): Facts {
-  const links = world.links[positionOf(world, from)] ?? [];
-  const fast = world.processes.filter(({ id }, i) => id !== from && links[i]?.slowness === 1 && !links[i].cut);
-  return fast.length === 0 ? {} : { fast: fast.map(({ id }) => nameIn(world, id)) };
+  const count = links.filter(({ slowness }) => slowness === factor).length;
+  return {
+    ...speed,
+    name: nameIn(past, act.from),
+    to: nameIn(past, act.to),
+    links: count,
+    isAll: count === links.length,
+  };
 }
 
 /** How many processes can still reach each other, or which one is alone. Earlier cuts count too. */

@@ -1,8 +1,8 @@
 import type { Claim, Past, StorySentence } from '../../engine/contract/story';
 import type { Act } from '../../engine/kernel/act';
 import type { ProcessId, StepIndex } from '../../engine/kernel/ids';
-import type { ProtocolTypes } from '../../engine/kernel/protocol';
-import { isFar, timingResets } from '../../engine/kernel/timing-changes';
+import type { Facts, ProtocolTypes } from '../../engine/kernel/protocol';
+import { isFar, timeBetween, timingResets } from '../../engine/kernel/timing-changes';
 import { at } from '../../engine/kernel/vector';
 import { nameIn, type Process, type World } from '../../engine/kernel/world';
 import { rangeText } from '../../engine/text/range-text';
@@ -41,13 +41,17 @@ export function timingAtOnce<P extends ProtocolTypes>(past: Past<P>): Partial<Om
   const ends = alike.flatMap((each) => ('from' in each.act ? [[each.act.from, each.act.to]] : []));
   const count = new Set(ends.map((pair) => String(pair.toSorted((a, b) => a - b)))).size;
   const others = world.processes.length - 1;
-  const values =
-    act.type === 'loss' ? { percent: Number((act.share * 100).toFixed(2)) } : { time: rangeText(act.range) };
+  const all = world.processes.map(({ id }) => id);
+  const timeFrom = (some: readonly ProcessId[]): Facts => ({ time: rangeText(timeBetween(world, some, all)) });
   if (others < 2) return null;
-  if (count === (others * (others + 1)) / 2) return told(`${act.type}.all`, values);
+  if (count === (others * (others + 1)) / 2)
+    return told(
+      `${act.type}.all`,
+      act.type === 'loss' ? { percent: Number((act.share * 100).toFixed(2)) } : timeFrom(all),
+    );
   const hub = [act.from, act.to].find((id) => ends.every((pair) => pair.includes(id)));
   if (act.type === 'loss' || count !== others || hub === undefined || !isFar(world, hub)) return null;
-  return { ...told('latency.far', { ...values, name: nameIn(world, hub) }), about: about(hub) };
+  return { ...told('latency.far', { ...timeFrom([hub]), name: nameIn(world, hub) }), about: about(hub) };
 }
 
 /** The acts on links and disks with which the acts end, the newest first. Each step takes a microsecond, and no other time passes. */

@@ -1,6 +1,6 @@
 import type { Translate } from '../../engine/i18n/translator';
 import type { ProtocolTypes } from '../../engine/kernel/protocol';
-import { hasUsualLatency, hasUsualLoss } from '../../engine/kernel/timing-changes';
+import { hasUsualLatency, hasUsualLoss, timeOf } from '../../engine/kernel/timing-changes';
 import type { Link, Timing } from '../../engine/kernel/world';
 import type { AnyWorld } from '../../engine/runs/any-trace';
 import { rangeText } from '../../engine/text/range-text';
@@ -40,11 +40,7 @@ export function changedLinks({ links, setup: { timing } }: AnyWorld, words: Tran
 
 function labelOf(link: Link<ProtocolTypes> | undefined, timing: Timing, words: Translate): string | null {
   if (link === undefined) return null;
-  const { latency, slowness } = link;
-  const time =
-    slowness === 1 && hasUsualLatency(link, timing)
-      ? null
-      : rangeText([Math.round(latency[0] * slowness), Math.round(latency[1] * slowness)]);
+  const time = link.slowness === 1 && hasUsualLatency(link, timing) ? null : rangeText(timeOf(link));
   const loss = hasUsualLoss(link, timing)
     ? null
     : words('story.stage.loss', { percent: Number((link.loss * 100).toFixed(2)) });

@@ -4,9 +4,11 @@ import { inFlight } from '../../kernel/intervene';
 import type { Facts, ProtocolTypes } from '../../kernel/protocol';
 import { worldAt } from '../../kernel/run';
 import type { Sentence } from '../../kernel/sentence';
+import { timeBetween } from '../../kernel/timing-changes';
 import { nameIn, processOf, sidesOf } from '../../kernel/world';
 import { messageLabel } from '../../story/message-label';
 import { requestLabel } from '../../story/request-label';
+import { rangeText } from '../../text/range-text';
 import type { ReportedRun } from './reported-run';
 
 /** A fault, a repair or a request, as something that happens. Null if the act only chooses what comes next. */
@@ -41,7 +43,7 @@ export function actSentence(
     case 'loss':
       return usual({ percent: Number((act.share * 100).toFixed(4)) });
     case 'latency':
-      return usual({ time: `${[...new Set(act.range)].map((time) => time / 1000).join('–')} ms` });
+      return usual({ time: rangeText(timeBetween(worldAt(trace, step), [act.from], [act.to])) });
     case 'slowDisk':
     case 'skew':
       return usual({ factor: act.factor, kind: act.factor === 1 ? 'normal' : act.factor > 1 ? 'slow' : 'fast' });

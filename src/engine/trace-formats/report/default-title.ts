@@ -4,12 +4,13 @@ import { rewind } from '../../kernel/run';
 import type { Sentence } from '../../kernel/sentence';
 import { toArray } from '../../kernel/vector';
 import { processOf } from '../../kernel/world';
-import { byImportance, fateSentence, isAlarm, isNews } from '../../story/fate-sentences';
+import { byImportance, fateSentence, isAlarm, isNews, withNamesakes } from '../../story/fate-sentences';
 import { isOpen } from '../../story/interrupted';
 import { lastReceipts } from '../../story/receipts';
 import { standingOf } from '../../story/standing';
 import { type Telling, tell } from '../../story/telling';
 import type { StepRange } from '../step-range';
+import { endsAlikeWithout } from './fault-free';
 import { faultList } from './fault-list';
 import type { ReportedRun } from './reported-run';
 import { type ActLine, type Episode, summaryOf } from './summary';
@@ -59,11 +60,8 @@ function withoutFault({ trace, entry: { story } }: ReportedRun, summary: readonl
 const mostReceipts = 200;
 
 /** The fault, its repair, how the cluster stands, and the request that the fault has hit. A later request is another story. */
-function withOutcome(
-  { trace, entry, words }: ReportedRun,
-  fault: ActLine,
-  summary: readonly Episode[],
-): readonly Sentence[] {
+function withOutcome(run: ReportedRun, fault: ActLine, summary: readonly Episode[]): readonly Sentence[] {
+  const { trace, entry, words } = run;
   const { story } = entry;
   const later = summary.filter(({ act }) => act !== null && act.step >= fault.step);
   const repair = later.findLast(({ act }) => act !== fault && !act?.isRequest)?.act;
@@ -75,7 +73,10 @@ function withOutcome(
   const isClient = 'process' in fault.done && processOf(trace.head.world, fault.done.process)?.kind === 'client';
   const isOwn = line !== undefined && (isClient || story.waiting?.(trace)?.keeps.includes(line.kind));
   const standing = isOwn ? line.says : hit && !story.logs ? null : (standingOf(trace, story) ?? line?.says);
-  return [fault.event, repair?.event, standing, hit && fateSentence(hit, words)].flatMap((each) => each ?? []);
+  // A title must not blame the fault for what would have happened anyway.
+  const outcome = standing && !endsAlikeWithout(run, fault.firstStep, standing) ? standing : null;
+  const [named] = hit ? withNamesakes([hit], { past: trace, entry }, words) : [];
+  return [fault.event, repair?.event, outcome, named && fateSentence(named, words)].flatMap((each) => each ?? []);
 }
 
 /** A write that was in progress at the fault, or that it has harmed later. */

@@ -1,5 +1,6 @@
 import { worldAt } from '../../kernel/run';
 import type { Sentence } from '../../kernel/sentence';
+import { isFar } from '../../kernel/timing-changes';
 import { nameIn } from '../../kernel/world';
 import { ownName } from '../../story/own-name';
 import { protocolNameIn } from '../../story/protocol-name';
@@ -32,6 +33,9 @@ function mainMembers({ trace, entry, words }: ReportedRun): string {
 
 function phraseOf({ trace, entry: { story }, words }: ReportedRun, { done, step }: ActLine): string {
   const say = (role: string, name = ''): string => words('export.report.title.fault', { type: done.type, role, name });
+  const far = done.type === 'latency' ? [done.from, done.to].filter((id) => isFar(worldAt(trace, step), id)) : [];
+  if (far[0] !== undefined && far.length === 1)
+    return words('export.report.title.fault', { type: 'far', role: 'none', name: nameIn(trace, far[0]) });
   if (!('process' in done)) return say('network');
   const world = worldAt(trace, step - 1);
   const role = story.buttons?.leader(world) === done.process ? story.buttons.role(world) : 'none';

@@ -1,4 +1,5 @@
 import { isHoldBack } from '../../contract/crash-point';
+import { isFault } from '../../contract/fault';
 import type { Claim } from '../../contract/story';
 import type { Act } from '../../kernel/act';
 import type { StepIndex } from '../../kernel/ids';
@@ -30,6 +31,8 @@ export interface SummaryLine extends Pick<Claim, 'kind' | 'actor' | 'says' | 'be
 
 export interface ActLine extends SummaryLine {
   readonly done: Act<ProtocolTypes>;
+  /** The first of the acts that its sentence tells. */
+  readonly firstStep: StepIndex;
   readonly isFault: boolean;
   readonly isRequest: boolean;
   /** Only what was done, without its results. */
@@ -71,13 +74,15 @@ export function summaryOf(run: ReportedRun, telling: Telling, range: StepRange):
     // Only the story has a sentence for several acts at once.
     const isGroup = own?.claim.firstStep !== undefined || (done.act.type === 'cut' && line.says.isGeneral);
     const event = isGroup ? line.says : done.says;
-    const held = 'process' in done.act && isFault(done.act) ? heldWrite(run, done.act.process, done.step) : null;
+    const isHarmful = isFault(done.act, run.trace.setup.timing);
+    const held = 'process' in done.act && isHarmful ? heldWrite(run, done.act.process, done.step) : null;
     const act = {
       ...line,
       because: held ?? line.because,
       done: done.act,
+      firstStep: own?.claim.firstStep ?? done.step,
       event,
-      isFault: isFault(done.act),
+      isFault: isHarmful,
       isRequest: done.act.type === 'request',
     };
     return { act, ...courseOf(keys, telling, own) };
@@ -156,10 +161,4 @@ const presentAt = <T extends Pick<Scene, 'at'>>(all: Vector<T>, scene: Scene): T
 function lineOf({ step, claim }: Scene): SummaryLine {
   const { kind, actor, says, because, tone } = claim;
   return { step, kind, actor, says, because, tone, isKey: claim.isKey || isNote(claim) || tone === 'broken' };
-}
-
-function isFault(act: Act<ProtocolTypes>): boolean {
-  if ('factor' in act) return act.type === 'skew' ? act.factor !== 1 : act.factor > 1;
-  if (act.type === 'loss') return act.share > 0;
-  return ['crash', 'die', 'pause', 'wipe', 'partition', 'cut', 'drop', 'delay', 'duplicate'].includes(act.type);
 }

@@ -42,7 +42,7 @@ export const basicTimeouts: Timeouts<Paxos> = {
     return phase ? quorumOfAnswers(context.config, { ballot, phase, have }, 'timeout') : null;
   },
   roundKinds,
-  lacks: (past) => (chosenIn(past) === null ? 'value' : null),
+  lacks: (past) => (chosenIn(past) === null && past.head.world.requests.length > 0 ? 'value' : null),
 };
 
 /** Fast Paxos has the same proposer in its classic ballots. */
@@ -65,7 +65,10 @@ export const multiTimeouts: Timeouts<MultiPaxos> = {
   awaitedBy({ state: { context } }, _, world) {
     const { lead, leader, config } = context;
     const have = lead?.promises.map(({ from }) => from) ?? [];
-    if (lead !== null) return quorumOfAnswers(config, { ballot: lead.ballot, phase: 'promise', have }, 'patience');
+    if (lead !== null) {
+      const promises = quorumOfAnswers<MultiPaxos>(config, { ballot: lead.ballot, phase: 'promise', have }, 'patience');
+      return promises && { ...promises, range: config.patience };
+    }
     if (leader === null || stateOf(processOf(world, leader)) !== 'leading') return null;
     const awaits = ofTypes('Heartbeat', 'Accept');
     return { what: 'heartbeat', setting: 'patience', from: [leader], need: 1, awaits, needsDisk: false };
@@ -99,5 +102,6 @@ function quorumOfAnswers<P extends ProtocolTypes>(
     // An acceptor of Paxos Commit reports all its votes, without one ballot.
     awaits: (message) => isAnswer(message) && (!('ballot' in message) || message.ballot === ballot),
     needsDisk: true,
+    round: { writesFirst: phase === 'promise' },
   };
 }

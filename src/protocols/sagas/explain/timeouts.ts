@@ -14,6 +14,7 @@ export const timeouts: Timeouts<Shop> = {
       asks: (message) => calls.some(({ call }) => call.type === message.type),
       awaits: (message) => 'call' in message && calls.some(({ call }) => call.type === message.call),
       needsDisk: true,
+      round: { writesFirst: false },
     };
   },
   roundKinds: ['retried', 'repeated'],

@@ -2,7 +2,8 @@ import type { ProtocolEntry } from '../../../engine/contract/entry';
 import { type Instant, instant } from '../../../engine/kernel/ids';
 import { runLimits } from '../../../engine/kernel/limits';
 import { oncePer } from '../../../engine/kernel/once-per';
-import { rewind, runTo } from '../../../engine/kernel/run';
+import { rewind, runTo, stepAt } from '../../../engine/kernel/run';
+import { linkOf } from '../../../engine/kernel/timing-changes';
 import { at, slice } from '../../../engine/kernel/vector';
 import type { AnyTrace } from '../../../engine/runs/any-trace';
 import { endOf, stepBefore } from '../../../engine/runs/timeline';
@@ -23,6 +24,8 @@ export interface LiveStretch extends Interval {
   readonly rush: Interval | null;
   /** No sentence, lane or disk has changed after this instant. */
   readonly quietSince: Instant;
+  /** With `lossy`, some of its messages cross a link that loses packets. */
+  readonly traffic: 'none' | 'safe' | 'lossy';
 }
 
 /** The stretch after the end of a run. The page asks for it in every frame, to say whether the cluster is idle. */
@@ -35,12 +38,13 @@ export function stretchAfter(run: AnyTrace, quietSince: Instant, entry: Protocol
   const trace = someRoundsLater(run);
   if (trace === run) return null;
   const rounds = roundsAfter(run, trace);
-  const stretch = { trace, from: endOf(run), to: endOf(trace), rounds, again: null, rush: null, quietSince };
+  const traffic = trafficAfter(run, trace);
+  const stretch = { trace, from: endOf(run), to: endOf(trace), rounds, again: null, rush: null, quietSince, traffic };
   if (hasNews(run, trace, entry)) return { ...stretch, quietSince: stretch.to };
   const starts = rounds.map(({ from }) => from).filter((from) => from > stretch.from);
   const seam = smoothestSeam(trace, starts);
   if (seam === null || runTo(trace, trace.steps.length + 1) === trace) return stretch;
-  const waited = waitForPending(run, stretch, entry);
+  const waited = waitForPending(run, stretch, entry) ?? waitForLoss(run, stretch, entry);
   if (waited === null) return { ...stretch, to: seam.to, again: seam.from };
   const watched = rounds.slice(0, fewestRounds);
   const to = endOf(waited);
@@ -80,6 +84,30 @@ function waitForPending(run: AnyTrace, quiet: LiveStretch, entry: ProtocolEntry)
     trace = longer;
   }
   return null;
+}
+
+/** After so many steps without news, a lossy cluster loops too. With 30% loss, Raft has news after about a fifth of them. */
+const mostQuietSteps = 3 * mostSteps;
+
+/** Lost messages can end a timeout at any moment. This runs on, and stops shortly before such news. Null if it has waited enough. */
+function waitForLoss(run: AnyTrace, quiet: LiveStretch, entry: ProtocolEntry): AnyTrace | null {
+  if (quiet.traffic !== 'lossy' || run.steps.length - stepAt(run, quiet.quietSince) > mostQuietSteps) return null;
+  let { trace } = quiet;
+  while (hasRoom(run, trace)) {
+    const longer = runTo(trace, trace.steps.length + stepsInPart);
+    if (longer === trace || hasNews(trace, longer, entry)) break;
+    trace = longer;
+  }
+  return trace;
+}
+
+function trafficAfter(run: AnyTrace, trace: AnyTrace): LiveStretch['traffic'] {
+  const losses = [...slice(trace.steps, run.steps.length)].flatMap(({ occurrence }) => {
+    if (occurrence.type !== 'lost' && occurrence.type !== 'event') return [];
+    const source = occurrence.type === 'lost' ? occurrence : occurrence.event;
+    return 'from' in source ? linkOf(trace.head.world, source.from, occurrence.process).loss : [];
+  });
+  return losses.some((loss) => loss > 0) ? 'lossy' : losses.length > 0 ? 'safe' : 'none';
 }
 
 function hasNews(before: AnyTrace, after: AnyTrace, { story }: ProtocolEntry): boolean {

@@ -30,7 +30,7 @@ export const isPausedAtAlarm = (state: PlayerState): boolean =>
   !hasEnded(state) &&
   !isByHandNow(state);
 
-/** Whether nothing changes until the user acts: nothing is due, or the same messages repeat. */
+/** Whether nothing is due, or the same messages repeat. */
 export const isIdle = (state: PlayerState): boolean => clusterStatus(state) === 'idle';
 
 /** Whether something will still change, although the story is over. */
@@ -43,5 +43,14 @@ export function hasNewsAhead(state: PlayerState): boolean {
 export function endNote(state: PlayerState): string | null {
   const status = clusterStatus(state);
   if (status === null) return 'story.over';
-  return status === 'busy' ? null : `story.cluster.${status}`;
+  return status === 'busy' ? null : `story.cluster.${status === 'idle' ? idleNote(state) : status}`;
+}
+
+/** A loop shows what a lossy cluster mostly does, and not all that it can do. */
+function idleNote(state: PlayerState): 'idle' | 'lossy' | 'silent' {
+  const { life, entry } = state;
+  const stretch = life?.halt ? null : (life?.stretch ?? firstStretch(entry)(currentTrace(state)));
+  const traffic = stretch && 'traffic' in stretch ? stretch.traffic : 'none';
+  if (traffic === 'lossy') return 'lossy';
+  return traffic === 'none' && currentTrace(state).setup.timing.loss ? 'silent' : 'idle';
 }

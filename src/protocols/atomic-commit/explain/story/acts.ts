@@ -11,7 +11,7 @@ import { isFirstStart } from '../../../shared/is-first-start';
 import { linksAtOnce, namesOf } from '../../../shared/links-at-once';
 import { about } from '../../../shared/story';
 import { type CommitMessage, type MessageType, transactionId } from '../../model/messages';
-import { stableOf } from '../../model/processes';
+import { participantOf, placeOf, stableOf } from '../../model/processes';
 import { decisionIn, hasRecord, openTransaction } from '../../model/records';
 import type { AtomicCommit } from '../../model/state';
 import { writeRequest } from '../dialect/request-words';
@@ -96,6 +96,13 @@ const shortNames: Readonly<Partial<Record<MessageType, string>>> = {
 const nameOf = (message: CommitMessage): string =>
   message.type === 'VOTE' ? (message.vote === 'YES' ? 'Yes' : 'No') : (shortNames[message.type] ?? message.type);
 
+/** Whether the open transaction is past the point at which this would change it. The book's 3PC executes only after its vote. */
+function hasPromised(past: CommitPast, id: ProcessId, mishap: 'fail' | 'refuse'): boolean {
+  const process = processOf(past.head.world, id);
+  if (placeOf(process) === 'ready' && past.setup.config.variant === 'book') return mishap === 'refuse';
+  return (participantOf(process)?.lock ?? null) !== null;
+}
+
 function requestClaim(past: CommitPast, course: Course | null, step: number): Claim | null {
   const request = last(past.head.world.requests);
   if (request === undefined || request.step !== step) return null;
@@ -107,6 +114,8 @@ function requestClaim(past: CommitPast, course: Course | null, step: number): Cl
     return claimOf('rejected', request.target, values, more);
   const { type } = request.request;
   if (type === 'read' || course?.tx === request.id + 1) return null;
+  if ((type === 'fail' || type === 'refuse') && hasPromised(past, request.target, type))
+    return claimOf(type, request.target, { ...values, isLate: true }, { ...more, why: 'afterYes' });
   // Only a transaction shows what the participant will do.
   const name = nameIn(past, past.setup.config.coordinator);
   const isFirst = course === null && (type === 'fail' || type === 'refuse');

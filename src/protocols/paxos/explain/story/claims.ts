@@ -285,7 +285,11 @@ function proposes(past: PaxosPast, reached: Milestone, values: Facts): Claim {
     return claimOf('proposes', process, values, { ...more, because: say('because.ruleOff', { rule }) });
   const torn = heardTorn(past, values);
   if (torn !== null) return claimOf('proposes', process, values, { ...more, because: torn });
-  const because = say('because.mustPropose', { ...values, from: nameIn(past, heard.from) });
+  const differ = promises.some(({ accepted }) => accepted !== null && accepted.value !== heard.value);
+  const because = say(differ ? 'because.highestBallot' : 'because.mustPropose', {
+    ...values,
+    from: nameIn(past, heard.from),
+  });
   const isOther = facts.wanted !== null && facts.wanted !== facts.value;
   const report = { value: heard.value, from: nameIn(past, heard.from) };
   const cause = reportedCause(process, report, isOther ? { shows: String(facts.wanted), isFaint: true } : null);

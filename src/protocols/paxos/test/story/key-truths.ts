@@ -47,7 +47,7 @@ const toldBy = {
   leadsAll: ['story.replaced', 'story.replaced.because'],
   triesAgain: ['because.triesAgain'],
   refuses: ['because.refuses'],
-  mustPropose: ['because.mustPropose'],
+  mustPropose: ['because.mustPropose', 'because.highestBallot'],
   saidNo: abort,
   proposesNo: abort,
   keepsNo: abort,

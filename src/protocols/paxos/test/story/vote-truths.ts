@@ -108,6 +108,10 @@ export const lastingTruths: Told<Paxos>['lasting'] = {
 export const firstTruths: Told<Paxos>['first'] = {
   'because.proposes': (past, { name }) => reports(past, name).length === 0,
   'because.mustPropose': (past, { name, value }) => reports(past, name).some((each) => each.value === value),
+  'because.highestBallot': (past, { name, value }) => {
+    const [highest, ...lower] = reports(past, name).toSorted((a, b) => b.ballot - a.ballot);
+    return highest.value === value && lower.some((each) => each.value !== value);
+  },
   'claim.chosen': (past) => reached(past, 'learned').length === 0,
   'claim.counts': (past, { name, have }) => knownBy(past, name)?.proposer.promises.length === have,
 };

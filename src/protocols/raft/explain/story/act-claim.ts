@@ -14,7 +14,7 @@ import { lastIndex } from '../../model/log';
 import { isJoint } from '../../model/members';
 import type { Raft } from '../../model/state';
 import { contextOf, leaders, membersOf } from '../cluster';
-import { isNewsTimer } from './election-claims';
+import { isNewsTimer } from './campaign-claims';
 import { shortRequest } from './entry-name';
 import type { Claim } from './kinds';
 import { areEnough, haveSameVoters, isUp, overviewOf, reachesMajority } from './overview';

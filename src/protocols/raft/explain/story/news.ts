@@ -11,13 +11,13 @@ import { about } from '../../../shared/story';
 import type { Raft } from '../../model/state';
 import { contextOf, membersOf, stateOf } from '../cluster';
 import { actClaim } from './act-claim';
+import { toldCampaign } from './campaign-claims';
 import { caughtUp, sendsLate, toldMissing } from './catch-up-claims';
 import {
   cutOffLeader,
   hasFirstEntry,
   keptVote,
   toldBadVote,
-  toldCampaign,
   toldLeader,
   toldSecondVote,
   toldVote,

@@ -7,7 +7,7 @@ import { contestCause } from '../../../shared/contest-cause';
 import { about } from '../../../shared/story';
 import { lastPosition } from '../../model/log';
 import { type Server, stableOf, stateOf } from '../cluster';
-import { keepFailing } from './election-claims';
+import { keepFailing } from './campaign-claims';
 import { entryOn } from './entry-name';
 import type { Event } from './event';
 import type { Claim } from './kinds';

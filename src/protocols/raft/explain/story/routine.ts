@@ -8,7 +8,7 @@ import { mayCampaign } from '../../model/election';
 import { everyone } from '../../model/members';
 import type { Raft } from '../../model/state';
 import { contextOf, isOpen } from '../cluster';
-import { keepFailing } from './election-claims';
+import { keepFailing } from './campaign-claims';
 import type { Event } from './event';
 import type { Claim } from './kinds';
 import { canAnyWin, isUp, overviewOf, reachesMajority } from './overview';

@@ -34,6 +34,7 @@ import {
 } from './overview';
 import { votedCause } from './refusal-causes';
 import { amongVoters, claimOf, fixedTimeout, say } from './say';
+import { isTooSlow } from './timeouts';
 import { isListDue, showsLists, whomMissed } from './two-lists';
 
 /** What keeps the servers from going on. The first of these claims tells the most. */
@@ -195,7 +196,7 @@ function split(world: World<Raft>): Claim | null {
       everyone(own).filter((voter) => canVoteFor(world, each, term, voter)),
     );
   });
-  if (canWin || !isShipped(world.setup)) return null;
+  if (canWin || !isShipped(world.setup) || rivals.every((each) => isTooSlow(world, each))) return null;
   const need = majority(voters.length);
   const count = (isMeant: (voter: Server) => boolean): number =>
     world.processes.filter((each) => voters.includes(each.id) && isMeant(each)).length;

@@ -93,7 +93,11 @@ function together(world: World<Raft>, rivals: readonly Tally[], most: number): T
   const isFirst = asksFirst(askerIn(world, first));
   // Without this note, its voter would seem to vote twice.
   const [oldVote = null] = shown.flatMap((tally) => oldVoteFor(world, askerIn(world, tally)) ?? []);
-  const of = say('tally.rivals', { term: isFirst ? 'next' : terms.size > 1 ? 'several' : Math.max(...terms) });
+  const term = isFirst ? 'next' : terms.size > 1 ? 'several' : Math.max(...terms);
+  // The note has no room in every window, so the title must say that candidates are missing.
+  const of = note
+    ? say('tally.someRivals', { shown: shown.length, count: rivals.length })
+    : say('tally.rivals', { term });
   return { ...first, of, by: 'nobody', quorums, note: note ?? oldVote };
 }
 

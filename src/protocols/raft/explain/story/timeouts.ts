@@ -1,5 +1,7 @@
+import { lastingDelay } from '../../../../engine/contract/round-trips';
 import type { Awaited, Timeouts } from '../../../../engine/contract/timeouts';
-import { processOf, type Running, type World } from '../../../../engine/kernel/world';
+import { isByHand } from '../../../../engine/kernel/by-hand';
+import { isRunning, processOf, type Running, type World } from '../../../../engine/kernel/world';
 import { lacksLeader, ofTypes } from '../../../shared/faults/timeouts';
 import { majority } from '../../../shared/quorum';
 import { isJoint } from '../../model/members';
@@ -21,6 +23,13 @@ export const timeouts: Timeouts<Raft> = {
 };
 
 const setting = 'electionTimeout';
+
+/** Whether the links and disks keep the votes for this candidate away until its timeout is over, however long that is drawn. */
+export function isTooSlow(world: World<Raft>, candidate: Server | undefined): boolean {
+  if (!isRunning(candidate) || isByHand(world)) return false;
+  const awaited = votes(candidate, world);
+  return awaited !== null && lastingDelay({ world, self: candidate, awaited }, 0) !== null;
+}
 
 /** A server that has voted waits for the first heartbeat of its candidate, if that has won. */
 function heartbeat(self: Running<Raft>, world: World<Raft>): Awaited<Raft> | null {
@@ -63,5 +72,6 @@ function votes(self: Running<Raft>, world: World<Raft>): Awaited<Raft> | null {
     needsDisk: !isPreVote,
     refusalOf,
     range: config.electionTimeout,
+    round: { writesFirst: !isPreVote },
   };
 }

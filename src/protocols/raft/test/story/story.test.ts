@@ -144,11 +144,9 @@ describe('the story of a Raft run', () => {
     expect(stances).toContainEqual({ id: 'raft.story.stance.asksFirst', values: { votes: 1 } });
   });
 
-  it('says once that several links are slow, and which are not', () => {
+  it('says once that several links are slow', () => {
     const slow = toldIn('raft-same-crash').filter(({ says }) => says.id === 'story.act.slowLink');
-    expect(slow.map(({ because }) => because)).toMatchObject([
-      { id: 'story.act.slowLink.because', values: { fast: ['S1'] } },
-    ]);
+    expect(slow.map(({ says }) => says.values)).toMatchObject([{ name: 'S5', links: 3 }]);
   });
 
   it('never gives the same reason twice in a row', () => {

@@ -211,6 +211,14 @@ export const firstTruths: Readonly<Record<string, Truth>> = prefixed({
   'claim.opening': inWorld((world, { count }) => votersIn(world).length === count),
   'claim.committed': isNewCommit,
   'claim.older': isNewCommit,
+  'because.tooLate': ({ past }, { first, term }) => {
+    const { processes, setup } = past.head.world;
+    const id = setup.processes.find(({ name }) => name === first)?.id;
+    const votes = processes.map((each) => (each.state?.context ?? each.disk).stable);
+    return (
+      2 * votes.filter((each) => each.term === term && each.votedFor === id).length > votersIn(past.head.world).length
+    );
+  },
   'because.rivals': (moment, { name, term }) => {
     const { world } = moment.past.head;
     const rivals = world.setup.processes.filter(

@@ -209,7 +209,7 @@ export function replyClaim(event: Event, facts: Facts): Claim | null {
   const done = told(event, 'done', { ...values, kind: call, ...(asked && withData(asked)), way, answer });
   const path = `${clientIn(event)?.options.chroot}${facts.path}`;
   const usedUp = call === 'setData' && request !== undefined ? usedUpWatch(event, path, request.at) : null;
-  const because = call === 'delete' ? robbedHolder(event, path) : usedUp;
+  const because = call === 'delete' || call === 'deleteall' ? robbedHolder(event, path) : usedUp;
   if (because !== null) return { ...done, because, isKey: true };
   return { ...done, because: (way === 'write' && firedWatch(event, zxid)) || done.because };
 }

@@ -40,7 +40,8 @@ export function freeLockClaim(event: Event): Claim | null {
 export function robbedHolder({ world }: Event, path: string): Sentence | null {
   const robbed = clientsIn(world).find((each) => {
     const { options, program } = clientOf(each) ?? {};
-    const isThere = program?.holds && `${path}/`.startsWith(`${options?.chroot}${program.holds.name}/`);
+    const [deleted, held] = [`${path}/`, `${options?.chroot}${program?.holds?.name}/`];
+    const isThere = program?.holds && (deleted.startsWith(held) || held.startsWith(deleted));
     return isThere && sessionOf(world, each).state === 'open' && hasLost(world, each);
   });
   return robbed === undefined ? null : say('because.robbed', { other: nameIn(world, robbed.id) });

@@ -15,10 +15,7 @@ describe('the story of a ZooKeeper run in which answers are missing', () => {
       'It waits a moment, in case a better vote is still on its way.',
       ...conclusion,
     ]);
-    expect(said.slice(elected + 1)).toEqual([
-      'Others follow it in vain. Too few votes have reached it.',
-      ...conclusion,
-    ]);
+    expect(said.slice(elected + 1)).toEqual(['Too few votes have reached it.', ...conclusion]);
   });
 
   it('says soon that a leader without answers can commit nothing', () => {

@@ -12,7 +12,7 @@ describe('the story of a read that returns old data', () => {
   ])('names both states after %s and %s', (write, read, old, now) => {
     expect(toldIn(...slow, `S3 ${write}`, 'run 50ms', `S1 ${read}`, 'run 1ms').slice(-2)).toEqual([
       `S1 returns old data: ${old}.`,
-      `S3 has newer data: ${now}. ZooKeeper allows this in a new session.`,
+      `S3 has newer data: ${now}. Another client can read old data.`,
     ]);
   });
 });
