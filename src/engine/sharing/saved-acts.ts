@@ -40,6 +40,8 @@ const kinds: { readonly [T in AnyAct['type']]: readonly [kind: number, ...fields
   byHand: [22, 'isOn'],
 };
 
+export const actTypes: readonly string[] = Object.keys(kinds);
+
 /** The kind of a request that the page added. */
 const addedRequest = 20;
 /** The kind of a partition that also heals. */

@@ -1,0 +1,93 @@
+// Sentences that no judge can test, because they give a general rule, a title or a name.
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { entries } from '../../../src/cli/entries';
+import { createTranslator } from '../../../src/engine/i18n/translator';
+import { toArray } from '../../../src/engine/kernel/vector';
+import { lastClaim } from '../../../src/engine/narration/last-claim';
+import { perform } from '../../../src/engine/scenario/play';
+import { readScript } from '../../../src/engine/scenario/read-script';
+import { tell } from '../../../src/engine/story/telling';
+import { defaultTitle } from '../../../src/engine/trace-formats/report/default-title';
+
+const words = createTranslator('en');
+const lineOf = ({ says, because }) => (because ? `${words(says)} | ${words(because)}` : words(says));
+
+function runOf(name, change = (text) => text) {
+  const text = change(readFileSync(new URL(`../runs/judged/${name}.txt`, import.meta.url), 'utf8'));
+  const { script } = readScript({ file: name, text }, entries);
+  const { trace } = perform(script);
+  const claims = toArray(tell(trace, script.entry.story).scenes).map(({ claim }) => claim);
+  return { trace, entry: script.entry, words, claims };
+}
+
+const titleOf = (run) =>
+  defaultTitle(run, { from: 0, to: run.trace.steps.length - 1 })
+    .map((each) => words(each))
+    .join(' ');
+
+describe('the story', () => {
+  it.each([
+    [
+      'new-session',
+      'S1 returns old data: there is no /a. | S3 has newer data: /a exists. Another client can read old data.',
+    ],
+    ['far-40', 'S2 is now far away. Its messages take 40–400 ms.'],
+    ['normal-time', 'Messages between C and P1 take 10 times as long.'],
+    ['split-after-majority', 'S1 asks for votes too. | It is too late: a majority has already voted for S5 in term 1.'],
+    [
+      'fails-after-yes',
+      'P2 will fail in the next transfer. | In this one it has said Yes, and it cannot take that back.',
+    ],
+    [
+      'two-values-reported',
+      'P3 wanted c, and must propose b. | The promises report different values, and b from A2 has the highest ballot.',
+    ],
+    [
+      'lock-folder-deleted',
+      'C2 has deleted /lock and all below it. | The node of C1 is gone, but C1 still acts as its owner.',
+    ],
+    [
+      'exact-timeout',
+      'C times out, although enough peers are running. | The votes take about 1.27 s, longer than the voteTimeout of 1.25 s.',
+    ],
+  ])('of %s says: %s', (name, line) => {
+    expect(runOf(name).claims.map(lineOf)).toContain(line);
+  });
+
+  it('gives every round one cause if none can succeed, and does not speak of split votes', () => {
+    const cause = 'The votes take about 404 ms, longer than the election timeout of 150–300 ms.';
+    expect(runOf('alike').claims.slice(2).map(lineOf)).toEqual([
+      `S4 times out, although enough peers are running. | ${cause}`,
+      `So far, the cluster has no lasting leader. | ${cause}`,
+    ]);
+  });
+
+  it('blames the one slow disk once the network is fast enough', () => {
+    const { claims } = runOf('disk-blamed', (text) => text.replace('150ms', '1ms'));
+    expect(lineOf(claims.at(-1))).toMatch(/A1’s disk delays the answer/);
+  });
+
+  it('tells two requests with the same name apart in its last line', () => {
+    const { trace: past, entry, claims } = runOf('same-name');
+    expect(lineOf(lastClaim({ past, entry, told: claims.at(-1), chosen: null }, words))).toContain(
+      'The earlier “create /note-” got no answer, but it took effect.',
+    );
+  });
+});
+
+describe('a title', () => {
+  it('names a server that was moved far away', () => {
+    expect(titleOf(runOf('title-far'))).toMatch(/: C moves far away, then P1 gets a slow disk$/);
+  });
+
+  it('has an outcome only if the fault has changed it', () => {
+    expect(titleOf(runOf('title-setup'))).toBe('The network splits: S1 / S2 S3. The network heals.');
+    const withFastDisks = (text) =>
+      text
+        .replace(/timing.*\n/, '')
+        .replace('isolate S1', 'crash leader')
+        .replace('heal', '');
+    expect(titleOf(runOf('title-setup', withFastDisks))).toMatch(/^S\d dies\. S\d leads/);
+  });
+});
