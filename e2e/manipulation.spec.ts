@@ -157,9 +157,7 @@ test('a heartbeat of the living cluster waits while its fields are read, and can
   await expect(undo(page)).toContainText('drop AppendEntries');
 });
 
-test('a message that is dragged back is delayed, one that is dragged up is lost, and Escape cancels', async ({
-  page,
-}) => {
+test('a message that is dragged back is delayed, and Escape cancels', async ({ page }) => {
   await openBusy(page);
   await pull(page, { x: 100, y: 0 }, '15 ms later');
   await page.keyboard.press('Escape');
@@ -169,9 +167,10 @@ test('a message that is dragged back is delayed, one that is dragged up is lost,
   await pull(page, { x: 100, y: 0 }, '15 ms later');
   await page.mouse.up();
   await expect(undo(page)).toContainText('delay PROPOSAL S5 -> S2 1.2 by 15ms');
+});
 
-  await page.keyboard.press('z');
-  await expect(message(page)).toHaveAccessibleName(/^PROPOSAL 1\.2/);
+test('a message that is dragged up is lost', async ({ page }) => {
+  await openBusy(page);
   await pull(page, { x: 0, y: -70 }, /closes its connection/);
   await page.mouse.up();
   await expect(claim(page)).toContainText('A message from S5 to S2 is lost');
