@@ -211,14 +211,11 @@ export const firstTruths: Readonly<Record<string, Truth>> = prefixed({
   'claim.opening': inWorld((world, { count }) => votersIn(world).length === count),
   'claim.committed': isNewCommit,
   'claim.older': isNewCommit,
-  'because.tooLate': ({ past }, { first, term }) => {
-    const { processes, setup } = past.head.world;
-    const id = setup.processes.find(({ name }) => name === first)?.id;
-    const votes = processes.map((each) => (each.state?.context ?? each.disk).stable);
-    return (
-      2 * votes.filter((each) => each.term === term && each.votedFor === id).length > votersIn(past.head.world).length
-    );
-  },
+  'because.tooLate': inWorld((world, { first, term }) => {
+    const votes = world.processes.map((each) => (isRunning(each) ? each.state.context : each.disk).stable);
+    const own = votes.filter((each) => each.term === term && each.votedFor === named(world, first)?.id);
+    return 2 * own.length > votersIn(world).length;
+  }),
   'because.rivals': (moment, { name, term }) => {
     const { world } = moment.past.head;
     const rivals = world.setup.processes.filter(
