@@ -95,9 +95,7 @@ function together(world: World<Raft>, rivals: readonly Tally[], most: number): T
   const [oldVote = null] = shown.flatMap((tally) => oldVoteFor(world, askerIn(world, tally)) ?? []);
   const term = isFirst ? 'next' : terms.size > 1 ? 'several' : Math.max(...terms);
   // The note has no room in every window, so the title must say that candidates are missing.
-  const of = note
-    ? say('tally.someRivals', { shown: shown.length, count: rivals.length })
-    : say('tally.rivals', { term });
+  const of = say('tally.rivals', note ? { term: 'some', shown: most, count: rivals.length } : { term });
   return { ...first, of, by: 'nobody', quorums, note: note ?? oldVote };
 }
 
