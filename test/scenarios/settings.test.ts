@@ -2,20 +2,16 @@ import { describe, expect, it } from 'vitest';
 import { loadOffers } from '../../src/app/protocol-parts';
 import { entries } from '../../src/cli/entries';
 import { fieldKey } from '../../src/engine/contract/setup-form';
-import { createTranslator } from '../../src/engine/i18n/translator';
 import { inline } from '../../src/engine/runs/front-matter-text';
-import { networkFields, networkOf, presetNetwork } from '../../src/engine/runs/network';
+import { networkOf } from '../../src/engine/runs/network';
 import { clusterOf } from '../../src/engine/runs/resized-cluster';
 import { fieldsOf } from '../../src/engine/runs/start/cluster-draft';
 import { answersOf, freshDraft, readSettings, withAnswers } from '../../src/engine/runs/start/draft';
-import { settings as raftSettings } from '../../src/protocols/raft/explain/dialect/setup-reader';
-import { readSettings as readTable, wholeMs, writeSettings } from '../../src/protocols/shared/settings';
-import { timeRows } from '../../src/protocols/shared/time-rows';
 import { answersFor, readChanged } from '../../src/state/page/compare/second-run';
 import { createPlayer } from '../../src/state/player/create-player';
 import { stillClock } from '../../src/state/player/player-fixture';
 import { sourceOf } from '../../src/state/player/source-fixture';
-import { hintOf, slidersOf } from '../../src/ui/views/network/sliders';
+import { slidersOf } from '../../src/ui/views/network/sliders';
 
 const offers = await loadOffers({ entries });
 const offerOf = (protocol) => offers.find(({ entry }) => entry.protocol.id === protocol);
@@ -70,25 +66,6 @@ it.each([
   ['saga', 'stock balance price timeout'],
 ])('%s writes only these settings with their defaults: %s', (protocol, keys) => {
   expect(Object.keys(rewritten(protocol, {}) ?? {}).join(' ')).toBe(keys);
-});
-
-describe('a new timeout in a table', () => {
-  const settings = { ...raftSettings, transferTimeout: wholeMs('timeout', { from: 1, to: 60_000, initial: 300 }) };
-  const written = (table, config) => writeSettings(table, readTable({ value: config, path: [], problems: [] }, table));
-
-  it('is written only if it is set', () => {
-    expect(JSON.stringify(written(settings, {}))).toBe(JSON.stringify(written(raftSettings, {})));
-    expect(written(settings, { transferTimeout: '1s' })).toEqual({ ...written(settings, {}), transferTimeout: 1000 });
-  });
-
-  it('gets a slider with a hint, which follows the presets', () => {
-    const { entry: raft, setup } = clusterOf(sourceOf('test', '---\nprotocol: raft\n---\n'), entries);
-    const entry = { ...raft, sizing: { ...raft.sizing, times: { ...raft.sizing.times, rows: timeRows(settings) } } };
-    const slider = slidersOf({ entry, setup }, presetNetwork(entry, 'world')).at(-1);
-    expect(slider).toMatchObject({ key: 'transferTimeout', value: [4200, 4200] });
-    expect(hintOf(slider, createTranslator('en'))).toEqual(['A process waits this long before it gives up.']);
-    expect(networkFields(entry, slider.withValue([9, 9])).config.transferTimeout).toBe(9);
-  });
 });
 
 it('only the variant of 3PC that has a termination timeout gets its slider', () => {

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { raftEntry } from '../../protocols/raft/entries';
+import { entries } from '../../cli/entries';
 import { last, toArray } from '../kernel/vector';
 import { finish } from '../runs/work';
 import { raftTimeouts } from './raft-timeouts';
 
-const row = raftTimeouts.rows({ added: [] }, [raftEntry]).value.find(({ id }) => id === '12-24');
+const row = raftTimeouts.rows({ added: [] }, entries).value.find(({ id }) => id === '12-24');
 
 it.each([
   ['with the new leader', 1, 1],

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { packages } from '../../../src/protocols/packages';
 import { foreseen } from './hindsight';
 import { measured } from './measure';
 import { unjudged } from './unjudged';
@@ -8,12 +9,10 @@ import { unjudged } from './unjudged';
 const catalogues = [
   ['story', 'engine/i18n/en/story.json', /^(act|end)\.|\.(because|reason)$/],
   ['timeouts', 'engine/i18n/en/timeouts.json', /^(?!chapter|fires|soFar)/],
-  ['zookeeper', 'protocols/zookeeper-service/words/en.json', /^service\.(claim|because|key)\./],
-  ['sagas', 'protocols/sagas/words/en.json', /^story\.(key|why|broken)\./],
-  ...['zookeeper', 'raft', 'paxos', 'atomic-commit'].map((name) => [
-    name,
+  ...packages.map(({ name, replaces }) => [
+    replaces?.protocol ?? name,
     `protocols/${name}/words/en.json`,
-    /^story\.(claim|because|key|line)\./,
+    name === 'sagas' ? /^story\.(key|why|broken)\./ : /^(story|service)\.(claim|because|key|line)\./,
   ]),
 ];
 
