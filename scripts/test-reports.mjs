@@ -22,7 +22,7 @@ export function slowestFiles(times, count) {
 
 /**
  * The most minutes that the files of each part should take together, on two cores. Two workers of Vitest and two of
- * Playwright run at once, so the sum is much more than the time of the set. Within these, both sets take under 50 minutes.
+ * Playwright run at once, so the sum is much more than the time of the set. Within these, both sets take under 55 minutes.
  */
 const budgets = {
   quick: { 'unit tests': 7, 'browser tests': 2 },
