@@ -20,9 +20,9 @@ function fittedDesign(kind: LayoutKind, box: RunBox, parts: Parts): Design {
   // In a frame or a wide window, a higher sky would push the claim out of sight.
   if (kind === 'phone' && (box.width >= zoomedWidth || parts.controls === 'slider'))
     return { ...design, messages: { ...messages, most: messages.usual } };
-  if (kind === 'laptop' && parts.shortcuts) return forPlay(design, box, parts);
+  if (kind === 'laptop' && parts.shortcuts) return forPlay(withFreeRoom(design, parts), box, parts);
   if (parts.isViewTheStage) return { ...design, shortcuts: { ...design.shortcuts, isOwnRow: true } };
-  if (kind === 'projector' && parts.claim) return forTalk(design, parts);
+  if (kind === 'projector' && parts.claim) return forTalk(withFreeRoom(design, parts), parts);
   if (parts.claim) return design;
   const sized = kind === 'projector' ? forCards(design, box, parts) : design;
   const wanted = parts.hasExtraRow ? withExtraRow(sized) : sized;
@@ -31,6 +31,12 @@ function fittedDesign(kind: LayoutKind, box: RunBox, parts: Parts): Design {
   const share = Math.min(1, box.height / totalOf(heightsOf(wanted, parts, undefined)));
   return { ...wanted, stageZoom: Math.max(1, share * wanted.stageZoom) };
 }
+
+/** In Play, the messages take the room of a closed view. So the buttons stay just above the band. */
+const withFreeRoom = (design: Design, { shortcuts, view, crashPoints }: Parts): Design =>
+  !shortcuts || view || crashPoints
+    ? design
+    : { ...design, messages: { ...design.messages, most: Number.POSITIVE_INFINITY } };
 
 /** Above the claim: a gap to the header, or the line of a question. */
 const [headerGap, questionLine] = [14, 36];
