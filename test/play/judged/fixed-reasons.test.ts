@@ -34,7 +34,7 @@ describe('the story', () => {
     ],
     ['far-40', 'S2 is now far away. Its messages take 40–400 ms.'],
     ['normal-time', 'Messages between C and P1 take 10 times as long.'],
-    ['split-after-majority', 'S1 asks for votes too.'],
+    ['split-after-majority', 'S1 asks for votes too. | It is too late: a majority has already voted for S5 in term 1.'],
     [
       'fails-after-yes',
       'P2 will fail in the next transfer. | In this one it has said Yes, and it cannot take that back.',

@@ -59,14 +59,7 @@ export function toldCampaign(event: Event, term: number): Claim | null {
   const isKnown = last !== undefined && last.step > lastActBefore(event) && !isDeaf(world, actor);
   const vain = cause !== null && isKnown ? unusual(say('because.tooFew')) : cause;
   if (isRival && isVoter(members, actor) && vain === null && world.processes.every((each) => termOf(each) <= term))
-    // If no vote can come in time, rivals make no difference, and the timeout tells why the term fails.
-    return isTooSlow(world, processOf(world, actor))
-      ? null
-      : claimOf('rivals', actor, values, {
-          ...more,
-          because: hasWinner(world, term) && isOneLeaderATerm(world) ? null : unlessOff(world, 'rivals', values),
-          cause: votedCause(world, actor),
-        });
+    return toldRival(world, actor, term);
   const { preVote, checkQuorum } = world.setup.config;
   // The dissertation (section 9.6) never lets a server agree to replace a leader that it hears. etcd does so only with check-quorum.
   const isUnprotected = preVote && !checkQuorum && leader !== null && reachesMajority(world, leader.id);
@@ -88,15 +81,25 @@ export function toldCampaign(event: Event, term: number): Claim | null {
   });
 }
 
-/** Whether a majority has voted for one candidate, so that the votes can no longer split. */
-function hasWinner(world: World<Raft>, term: number): boolean {
-  const voters = world.processes.filter((each) => termOf(each) === term);
-  return voters.some(({ id }) =>
-    areEnough(
-      membersOf(world, id),
-      voters.flatMap((each) => (stableOf(each).votedFor === id ? each.id : [])),
-    ),
-  );
+/** Null if no vote can come in time. Then the timeout tells why the term fails, and rivals make no difference. */
+function toldRival(world: World<Raft>, id: ProcessId, term: number): Claim | null {
+  if (isTooSlow(world, processOf(world, id))) return null;
+  const values = { name: nameIn(world, id), term };
+  const backersOf = (candidate: ProcessId): readonly ProcessId[] =>
+    world.processes.flatMap((each) => {
+      const { term: newest, votedFor } = stableOf(each);
+      return newest === term && votedFor === candidate ? each.id : [];
+    });
+  const winner = world.processes.find((each) => areEnough(membersOf(world, each.id), backersOf(each.id)));
+  const isLate = winner !== undefined && isOneLeaderATerm(world);
+  return claimOf('rivals', id, values, {
+    about: about(id),
+    staysTrue: whileCampaigns(id, term),
+    because: isLate
+      ? say('because.tooLate', { term, first: nameIn(world, winner.id) })
+      : unlessOff(world, 'rivals', values),
+    cause: votedCause(world, id),
+  });
 }
 
 /** A candidate could not win its last term, because too many votes were gone. */

@@ -37,7 +37,9 @@ const reasons = (ids: string): readonly string[] => ids.split(' ').map((id) => `
 
 const routine = [
   ...claims('votes enoughVotes leads firstEntry stepsBack lacks caughtUp'),
-  ...reasons('opening asksFirst campaigns rivals votes enoughVotes split followsAgain leads firstEntry vacant cutOff'),
+  ...reasons(
+    'opening asksFirst campaigns rivals tooLate votes enoughVotes split followsAgain leads firstEntry vacant cutOff',
+  ),
   ...reasons('leaderDies enoughLeft stillLeads start proposes numbered confirms asksLeader committed older'),
   ...reasons('mismatch stepsBack lacks lacksAll caughtUp lackedNothing'),
 ];

@@ -211,6 +211,11 @@ export const firstTruths: Readonly<Record<string, Truth>> = prefixed({
   'claim.opening': inWorld((world, { count }) => votersIn(world).length === count),
   'claim.committed': isNewCommit,
   'claim.older': isNewCommit,
+  'because.tooLate': inWorld((world, { first, term }) => {
+    const votes = world.processes.map((each) => (isRunning(each) ? each.state.context : each.disk).stable);
+    const own = votes.filter((each) => each.term === term && each.votedFor === named(world, first)?.id);
+    return 2 * own.length > votersIn(world).length;
+  }),
   'because.rivals': (moment, { name, term }) => {
     const { world } = moment.past.head;
     const rivals = world.setup.processes.filter(
