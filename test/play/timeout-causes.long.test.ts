@@ -50,7 +50,7 @@ describe('a timeout that fires although its peer runs', () => {
 
   it('tells that a follower has left again, after it had rejoined', () => {
     expect(storyIn('silent-rejoin')).toContain(
-      'S1 has not heard from S3 for too long. | Lost packets hold up the connection to S3 for longer than syncLimit: 5 ticks of 2000 ms.',
+      'S1 has not heard from S3 in time. | Lost packets hold up the connection to S3 for longer than syncLimit: 5 ticks of 2000 ms.',
     );
   });
 

@@ -169,7 +169,7 @@ describe('the story of a ZooKeeper run with several faults', () => {
     ],
   ])('does not say that a server has served before it did: %#', (...commands) => {
     const said = toldIn(...commands);
-    expect(said.join(' ')).toMatch(/has not heard from S7 for too long|S1 follows S7/);
+    expect(said.join(' ')).toMatch(/has not heard from S7 in time|S1 follows S7/);
     expect(said.join(' ')).not.toMatch(/stops serving|serves clients again/);
   });
 
@@ -187,7 +187,7 @@ describe('the story of a ZooKeeper run with several faults', () => {
   it.each([
     ['10001ms', 'Others have already given up S5, because it was silent for too long.'],
     // Here only one of them has left before the network heals.
-    ['9997ms', 'S4 has not heard from S5 for too long.'],
+    ['9997ms', 'S4 has not heard from S5 in time.'],
   ])('says why servers leave a leader although the network heals after %s', (after, expected) => {
     const said = toldIn(...isolated, `run ${after}`, 'heal', 'run settled');
     expect(said.slice(said.lastIndexOf('The network heals.'))).toContain(expected);
@@ -287,7 +287,7 @@ describe('the story of a ZooKeeper run with several faults', () => {
 
   it('says of a server that reaches all but the leader why it does not follow, and what its client knows', () => {
     const said = toldIn('run settled', 'S1 create /a', 'run settled', 'cut S5 S1', 'S1 set /a "y"', 'run 15s');
-    expect(said[said.indexOf('S1 has not heard from S5 for too long.') + 1]).toContain(
+    expect(said[said.indexOf('S1 has not heard from S5 in time.') + 1]).toContain(
       'Its client cannot know whether “set /',
     );
     expect(said).toContain('No message from S5 arrives, so it must not follow S5.');
