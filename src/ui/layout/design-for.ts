@@ -38,13 +38,13 @@ const withFreeRoom = (design: Design, { shortcuts, view, crashPoints }: Parts): 
     ? design
     : { ...design, messages: { ...design.messages, most: Number.POSITIVE_INFINITY } };
 
-/** Above the claim: a gap to the header, or the line of a question. */
-const [headerGap, questionLine] = [14, 36];
-/** In a lower box, that gap would cost the view some of its height. */
+/** Above the claim: the line with the run's title and its cluster, or the line of a question. */
+const [titleLine, lowTitleLine, questionLine] = [28, 20, 36];
+/** In a lower box, that line and the messages leave the view as much as they can. */
 const lowestWithGap = 748;
 
 function forPlay(usual: Design, box: RunBox, { isAsked, client }: Parts): Design {
-  const caption = isAsked ? questionLine : (box.height ?? 0) < lowestWithGap ? 0 : headerGap;
+  const caption = isAsked ? questionLine : (box.height ?? 0) < lowestWithGap ? lowTitleLine : titleLine;
   const design: Design = { ...usual, captionRise: 8, heights: { ...usual.heights, caption } };
   if (!client) return design;
   const form = isLow(box) ? 'low' : 'laptop';

@@ -176,7 +176,7 @@ it('keeps the height of the view on a low laptop, and a question below the heade
   for (const height of [550, 650, 720]) {
     const page = measure({ width: 1280, height }, false);
     const { boxes, parts } = play(page, { name: 'states' });
-    expect(boxes.view.height).toBeGreaterThan(261);
+    expect(boxes.view.height).toBeGreaterThan(241);
     expect(layoutOf(onPage(page, { ...parts, isAsked: true })).boxes.caption.height).toBeGreaterThanOrEqual(30);
   }
 });
@@ -187,7 +187,7 @@ describe('spare height', () => {
     const pixels = 960 / width;
     expect(fonts.small * pixels).toBeGreaterThan(15);
     expect(bottom * pixels).toBeCloseTo(950);
-    expect(boxes.messages.height).toBeGreaterThan(1.5 * designs.laptop.messages.usual);
+    expect(boxes.messages.height).toBeGreaterThan(1.45 * designs.laptop.messages.usual);
   });
 
   it('enlarges a few cards on a slide, but not many', () => {
