@@ -40,12 +40,11 @@ function delayBeyond<P extends ProtocolTypes>(
 ): Delay | null {
   const { world, self, awaited } = wait;
   if (awaited.round === undefined) return null;
-  const write = ({ disk }: Process<P>): number => pick(world.setup.timing.disk) * disk.slowness;
-  const ownDisk = awaited.round.writesFirst ? write(self) : 0;
+  const ownDisk = awaited.round.writesFirst ? writeTime(world, self, pick) : 0;
   const trips = peersInReach(wait)
     .map((peer) => {
-      const network = pick(timeOf(linkOf(world, self.id, peer.id))) + pick(timeOf(linkOf(world, peer.id, self.id)));
-      const disk = awaited.needsDisk ? write(peer) : 0;
+      const network = flightTime(world, self.id, peer.id, pick) + flightTime(world, peer.id, self.id, pick);
+      const disk = awaited.needsDisk ? writeTime(world, peer, pick) : 0;
       return { peer: peer.id, network, disk, needs: ownDisk + network + disk };
     })
     .sort((a, b) => a.needs - b.needs);
@@ -67,4 +66,14 @@ export const peersInReach = <P extends ProtocolTypes>({ world, self, awaited }: 
     return peer?.status === 'up' && !linkOf(world, id, self.id).cut && !linkOf(world, self.id, id).cut ? peer : [];
   });
 
-export const mean = ([low, high]: Range): number => (low + high) / 2;
+export const flightTime = <P extends ProtocolTypes>(
+  world: World<P>,
+  from: ProcessId,
+  to: ProcessId,
+  pick = mean,
+): number => pick(timeOf(linkOf(world, from, to)));
+
+export const writeTime = <P extends ProtocolTypes>({ setup }: World<P>, { disk }: Process<P>, pick = mean): number =>
+  pick(setup.timing.disk) * disk.slowness;
+
+const mean = ([low, high]: Range): number => (low + high) / 2;

@@ -8,7 +8,7 @@ import { worldAt } from '../kernel/run';
 import type { Step, Trace } from '../kernel/trace';
 import { at, slice, toArray } from '../kernel/vector';
 import { isRunning, processOf, type World } from '../kernel/world';
-import { type Evidence, evidenceFor } from './timeout-evidence';
+import { type EndedWait, type Evidence, evidenceFor } from './timeout-evidence';
 
 /** A timeout that has fired although enough peers were running, with the evidence for its cause. */
 export interface ExplainedTimeout extends Pick<Awaited<ProtocolTypes>, 'what' | 'setting'> {
@@ -72,10 +72,8 @@ function explained<P extends ProtocolTypes>(
   if (awaited === null) return null;
   const wait = { trace, step, world, self, since, awaited };
   const seen = evidenceFor(wait);
-  const isMoved = toArray(trace.interventions).some(
-    ({ act, at: when }) => act.type === 'timer' && act.process === self.id && since <= when && when <= step.at,
-  );
-  const evidence = (isMoved ? null : lastingDelay(wait, step.at - since)) ?? seen;
+  const lasting = lastingDelay(wait, step.at - since);
+  const evidence = lasting === null || isTimerMoved(wait) ? seen : lasting;
   if (evidence === null) return null;
   // Stored runs end after a number of rounds, so only a timeout with evidence in the trace can begin one.
   const isSameRound = seen === null || (previous !== null && since < previous.roundEndedAt);
@@ -91,3 +89,8 @@ function explained<P extends ProtocolTypes>(
     roundEndedAt: isSameRound ? (previous?.roundEndedAt ?? 0) : step.at,
   };
 }
+
+const isTimerMoved = <P extends ProtocolTypes>({ trace, step, self, since }: EndedWait<P>): boolean =>
+  toArray(trace.interventions).some(
+    ({ act, at: when }) => act.type === 'timer' && act.process === self.id && since <= when && when <= step.at,
+  );

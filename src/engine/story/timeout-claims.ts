@@ -47,9 +47,9 @@ export function withTimeoutCause<P extends ProtocolTypes>(
   return { claim: keepsReason ? news : { ...news, because: causeOf(timeout, past), namesCause: true }, fold: rest };
 }
 
-/** After a missed heartbeat or a lost message, the next attempt often succeeds, and is worth telling. */
+/** After a missed heartbeat, a lost message or a chance split of the votes, the next attempt often succeeds, and is worth telling. */
 const startsFold = ({ round, what, evidence: { cause } }: ExplainedTimeout): boolean =>
-  round >= mostRounds || (what !== 'heartbeat' && cause !== 'lost' && cause !== 'stalled');
+  round >= mostRounds || (what !== 'heartbeat' && !['lost', 'stalled', 'taken'].includes(cause));
 
 function roundsClaim<P extends ProtocolTypes>(timeout: ExplainedTimeout, past: Past<P>, story: Story<P>): Claim {
   const { round, process, evidence } = timeout;
@@ -87,6 +87,8 @@ function causeOf<P extends ProtocolTypes>(timeout: ExplainedTimeout, past: Past<
         from: evidence.range[0],
         to: evidence.range[1],
       });
+    case 'taken':
+      return say('taken', values);
     case 'stalled':
       return say('stalled', { ...values, ...limit });
     default:

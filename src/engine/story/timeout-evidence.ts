@@ -1,4 +1,4 @@
-import { type Delay, mean, peersInReach, usualDelay, type Wait } from '../contract/round-trips';
+import { type Delay, flightTime, peersInReach, usualDelay, type Wait, writeTime } from '../contract/round-trips';
 import { unordered } from '../kernel/agenda';
 import type { ProcessId, StepIndex } from '../kernel/ids';
 import type { ProtocolTypes } from '../kernel/protocol';
@@ -13,6 +13,8 @@ export type Evidence = { readonly peers: readonly ProcessId[] } & (
   /** A stream shows a loss only as a delay. */
   | { readonly cause: 'stalled' }
   | Delay
+  /** Answers are late by chance, but too many of them would say No anyway. */
+  | { readonly cause: 'taken' }
   /** The candidates time out together, before any of them can hear of another. */
   | { readonly cause: 'alike'; readonly range: readonly [number, number] }
 );
@@ -32,21 +34,37 @@ export function evidenceFor<P extends ProtocolTypes>(wait: EndedWait<P>): Eviden
   const { awaited, step, since } = wait;
   const packets = packetsOf(wait);
   if (packets === null || awaited.need < 1) return null;
-  const obstacles = peersInReach(wait).flatMap((peer) => obstacleAt(peer, wait, packets) ?? []);
+  const inReach = peersInReach(wait);
+  const obstacles = inReach.flatMap((peer) => obstacleAt(peer, wait, packets) ?? []);
   const late = obstacles.filter((each) => each.type === 'late').sort((a, b) => a.needs - b.needs);
   const lost = obstacles.filter((each) => each.type === 'lost');
-  const decisive = late[awaited.need - 1];
+  const isObstructed = late.length + lost.length >= awaited.need;
+  const rivals = inReach.filter((peer) => awaited.refusalOf?.(peer) === 'rival');
+  if (isObstructed && inReach.length - rivals.length < awaited.need)
+    return usualDelay(wait, step.at - since) ?? { cause: 'taken', peers: rivals.map(({ id }) => id) };
+  // If every answer is needed, each obstacle is enough by itself. A slow one will be there again, and a loss need not.
+  const needsAll = isObstructed && awaited.need === awaited.from.length;
+  const decisive = needsAll ? late.at(-1) : late[awaited.need - 1];
   if (decisive !== undefined) {
     const peers = late.slice(0, awaited.need).map(({ peer }) => peer);
     const { cause, needs, slowestDisk } = decisive;
     return cause === 'stalled' ? { cause, peers } : { cause, peers, needs, slowestDisk };
   }
-  if (late.length + lost.length >= awaited.need)
-    return { cause: 'lost', peers: lost.map(({ peer }) => peer), count: sum(lost.map(({ count }) => count)) };
+  if (isObstructed) return { cause: 'lost', peers: lost.map(({ peer }) => peer), count: lossesOf(wait, packets) };
   const alike = obstacles.length >= awaited.need ? alikeTimeouts(wait, obstacles) : null;
   // The votes of rivals matter only if a Yes would have come in time.
   return alike && (usualDelay(wait, step.at - since) ?? alike);
 }
+
+/** For a heartbeat, only those that were due count. Otherwise all messages to or from the waiting process do. */
+const lossesOf = <P extends ProtocolTypes>({ self, awaited }: Wait<P>, packets: readonly Packet<P>[]): number =>
+  packets.filter(
+    ({ from, to, message, fate }) =>
+      fate === 'dropped' &&
+      (awaited.what === 'heartbeat'
+        ? to === self.id && awaited.from.includes(from) && awaited.awaits(message)
+        : from === self.id || to === self.id),
+  ).length;
 
 type Obstacle = { readonly peer: ProcessId } & (
   | {
@@ -55,8 +73,7 @@ type Obstacle = { readonly peer: ProcessId } & (
       readonly needs: number;
       readonly slowestDisk: ProcessId;
     }
-  | { readonly type: 'lost'; readonly count: number }
-  | { readonly type: 'rival' }
+  | { readonly type: 'lost' | 'rival' }
 );
 
 function obstacleAt<P extends ProtocolTypes>(
@@ -72,10 +89,10 @@ function obstacleAt<P extends ProtocolTypes>(
     ({ from, to, message }) => from === peer.id && to === self.id && awaited.awaits(message),
   );
   const refusal = awaited.refusalOf?.(peer) ?? null;
-  const count = [question, ...answers].filter((each) => each?.fate === 'dropped').length;
+  const isLost = [question, ...answers].some((each) => each?.fate === 'dropped');
   const [answer] = answers.filter(({ fate }) => fate === 'flying').sort((a, b) => a.at - b.at);
   const hasAnswered = answer === undefined && answers.some(({ fate }) => fate === 'arrived');
-  const way = count === 0 && !hasAnswered ? wayOf(peer, wait, question, answer) : null;
+  const way = !isLost && !hasAnswered ? wayOf(peer, wait, question, answer) : null;
   if (way !== null) {
     // That answer can belong to an earlier question, and then it says nothing about the time that this one takes.
     const isOlder = awaited.round && answer && !(question && question.at <= answer.sentAt);
@@ -89,7 +106,7 @@ function obstacleAt<P extends ProtocolTypes>(
     return { peer: peer.id, type: 'late', needs, cause, slowestDisk: 2 * ownDisk > disk ? self.id : peer.id };
   }
   if (refusal !== null) return refusal === 'rival' ? { peer: peer.id, type: 'rival' } : null;
-  return count > 0 ? { peer: peer.id, type: 'lost', count } : null;
+  return isLost ? { peer: peer.id, type: 'lost' } : null;
 }
 
 /** When the missing message will arrive, counted from the start of the timer, and where that time goes. */
@@ -221,11 +238,5 @@ function resentTime<P extends ProtocolTypes>({ from, to, sentAt, at, isOnStream 
 const diskFreeAt = <P extends ProtocolTypes>({ agenda }: World<P>, { id, incarnation }: Process<P>): number | null =>
   unordered(agenda).find((item) => item.type === 'synced' && item.process === id && item.incarnation === incarnation)
     ?.at ?? null;
-
-const flightTime = <P extends ProtocolTypes>(world: World<P>, from: ProcessId, to: ProcessId): number =>
-  mean(timeOf(linkOf(world, from, to)));
-
-const writeTime = <P extends ProtocolTypes>({ setup }: World<P>, { disk }: Process<P>): number =>
-  mean(setup.timing.disk) * disk.slowness;
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, each) => total + each, 0);

@@ -51,6 +51,14 @@ describe('the story', () => {
       'exact-timeout',
       'C times out, although enough peers are running. | The votes take about 1.27 s, longer than the voteTimeout of 1.25 s.',
     ],
+    [
+      'slow-and-lost',
+      'C times out, although P1 is running. | The votes take about 1.81 s, longer than the voteTimeout of 40 ms.',
+    ],
+    [
+      'votes-taken',
+      'S3 tries again in term 2. | S3 could not win its last term: too many servers had voted for others.',
+    ],
   ])('of %s says: %s', (name, line) => {
     expect(runOf(name).claims.map(lineOf)).toContain(line);
   });
@@ -61,6 +69,11 @@ describe('the story', () => {
       `S4 times out, although enough peers are running. | ${cause}`,
       `So far, the cluster has no lasting leader. | ${cause}`,
     ]);
+  });
+
+  it('does not announce a write again that the new leader knew to be committed', () => {
+    const lines = runOf('committed-long-ago').claims.map(lineOf);
+    expect(lines.filter((line) => line.startsWith('x = 2 is committed'))).toHaveLength(1);
   });
 
   it('blames the one slow disk once the network is fast enough', () => {

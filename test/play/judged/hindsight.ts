@@ -73,11 +73,13 @@ const commitsNothing =
     );
   };
 
-const findNoLeader = (past, _, { claim }) =>
-  never(
-    past,
-    ({ milestone, process }) => ['upToDate', 'serving'].includes(milestone) && processesOf(claim)[0] === process,
-  );
+/** The sentence says that a server cannot join the present leader. If that one falls, anybody can win the next election. */
+function findNoLeader(past, _, { claim }) {
+  const joins = ({ milestone, process }) =>
+    ['upToDate', 'serving'].includes(milestone) && processesOf(claim)[0] === process;
+  const found = future(past).reached.find((each) => joins(each) || each.milestone === 'quorumLost');
+  return found === undefined || !joins(found) || `${found.milestone} at step ${found.step}`;
+}
 
 function survives(past, { zxid }) {
   const { trace, reached } = future(past);

@@ -87,10 +87,20 @@ const hasLoss = ({ worlds }) => worlds.some(({ links }) => links.flat().some(({ 
 
 function countsLosses({ self, steps }, { count, what, peer }, past) {
   const lost = steps.map(({ occurrence }) => occurrence).filter(({ reason }) => reason === 'dropped');
-  if (what !== 'heartbeat')
-    return (count > 0 && count <= lost.filter(({ from, process }) => [from, process].includes(self)).length) || 'fewer';
-  const found = lost.filter(({ from, process }) => from === idOf(past, peer) && process === self).length;
-  return found === count || `${found} were lost`;
+  const found = lost.filter(({ from, process }) =>
+    what === 'heartbeat' ? from === idOf(past, peer) && process === self : [from, process].includes(self),
+  ).length;
+  return (count > 0 && found === count) || `${found} were lost`;
+}
+
+/** The running servers that a candidate reaches, and that have not given their vote to another one, are no majority. */
+function hasTooFewVotesLeft({ self, worlds: [started, ended] }) {
+  const stableOf = (each) => (each.state?.context ?? each.disk).stable;
+  const { term } = stableOf(processOf(started, self));
+  const isFree = ({ term: own, votedFor }) => own < term || [null, self].includes(votedFor);
+  const isReached = ({ id, status }) => status === 'up' && !linkOf(ended, self, id).cut && !linkOf(ended, id, self).cut;
+  const free = ended.processes.filter((each) => each.id === self || (isReached(each) && isFree(stableOf(each))));
+  return 2 * free.length <= ended.processes.length || `${free.length} could vote for it`;
 }
 
 const namedRange = ({ from, to = from, unit = 'ms' }) => [from, to].map((end) => end * (unit === 's' ? 1000 : 1));
@@ -125,6 +135,7 @@ export const measured = {
   }),
   'timeouts.stalled': ofWait((wait, values, past) => (hasLoss(wait) ? quotesTimeout(wait, values, past) : 'no loss')),
   'timeouts.lost': ofWait(countsLosses),
+  'timeouts.taken': ofWait(hasTooFewVotesLeft),
   ...judging(
     ['timeouts.equal', 'timeouts.alike'],
     ofWait((wait, values, past) =>

@@ -22,11 +22,13 @@ export function inheritedWrite(
   return null;
 }
 
-/** How much the new leader knew to be committed at the first fault after the commit of `known`. The reader has feared for the rest. */
+/** How much the new leader knew to be committed at the last fault after the commit of `known`. The reader has feared for the rest. */
 function heardBeforeFault({ past, step, actor }: Event, known: number): number {
   const commits = toArray(past.milestones).filter((each) => each.milestone === 'committed' && each.step < step.index);
   const since = commits.find(({ facts }) => facts.index === known)?.step ?? step.index;
-  const fault = toArray(past.interventions).find((each) => each.step > since && each.act.type !== 'request');
+  const fault = toArray(past.interventions).findLast(
+    (each) => since < each.step && each.step < step.index && each.act.type !== 'request',
+  );
   return commits
     .filter((each) => each.process === actor && each.step < (fault?.step ?? step.index))
     .reduce((most, { facts }) => Math.max(most, Number(facts.index)), 0);
