@@ -2,7 +2,7 @@ const under = (prefix, ids) => ids.split(' ').map((id) => `${prefix}.${id}`);
 
 /** The texts that look like a time or a prediction, by the reason why no judge tests them. */
 export const unjudged = {
-  'It tells what has just happened, or how a process stands now. The truths of its protocol check that.': [
+  'It tells what has just happened, or how a process stands now, and predicts nothing.': [
     ...under('story.end', 'dropped blocked noneBlocked'),
     ...under('zookeeper.story.claim', 'awaitsDisk elected joins notReady'),
     ...under('zookeeper.story.because', 'sync.snapshot sync.epochStart'),
@@ -11,8 +11,9 @@ export const unjudged = {
     ...under('raft.story', 'claim.keepsAsking because.noVote because.noHeir'),
     ...under('paxos.story', 'claim.cannotBegin claim.cannotTake because.willRefuse'),
     ...under('atomic-commit.story', 'key.no.unable claim.no.unable claim.failed claim.delay claim.rejected.because'),
-    ...under('sagas.story', 'key.refused broken.all-or-nothing'),
+    'sagas.story.key.refused',
   ],
+  'It restates a broken invariant, which the simulator itself has found.': ['sagas.story.broken.all-or-nothing'],
   'It states a rule of the protocol, which no network changes.': [
     ...under('zookeeper.story.because', 'outdated silent unaware'),
     ...under('zookeeper.service.because', 'reads notified shows.waits shows.reads unseen'),
