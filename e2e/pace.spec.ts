@@ -43,7 +43,7 @@ test('Play shows key sentences, until the user pauses or wants every step explai
 test.describe('in the narrowest line of a phone', () => {
   test.use(leastSideways);
   for (const servers of [5, 9])
-    test(`the tally has room for every candidate of ${servers} servers`, async ({ page }) => {
+    test(`the tally has room for a tie among ${servers} servers`, async ({ page }) => {
       await page.clock.install({ time: 0 });
       await openPage(page);
       while ((await stage(page).locator('[data-process]').count()) < servers) await enlarge(page);
@@ -51,12 +51,9 @@ test.describe('in the narrowest line of a phone', () => {
       await toEnd(page);
       await page.clock.pauseAt(3_600_000);
       await tapInSight(page.getByTestId('act-kill'));
-      const line = page.getByTestId('candidates');
-      const candidates = line.getByRole('img');
-      for (let frame = 0; frame < 80 && (await candidates.count()) < servers - 1; frame++)
-        await page.clock.fastForward(100);
-      await expect(candidates).toHaveCount(servers - 1);
-      await expect(candidates.last()).toBeInViewport({ ratio: 1 });
+      const line = page.getByTestId('tally').filter({ hasText: 'candidates, one vote each' });
+      for (let frame = 0; frame < 80 && (await line.count()) === 0; frame++) await page.clock.fastForward(100);
+      await expect(line).toBeInViewport({ ratio: 1 });
       expect(await line.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0);
       expect((await line.boundingBox())?.height).toBeLessThanOrEqual(34);
     });

@@ -9,7 +9,6 @@ import { causeText } from '../../src/protocols/shared/test/causes';
 import { checkPlay } from '../../src/protocols/zookeeper/test/check-play';
 import { narrationOf } from '../../src/state/player/story/narration-of';
 import { shownCause } from '../../src/state/player/story/shown-cause';
-import { openVote } from '../../src/ui/caption/open-vote';
 import { shownTally } from '../../src/ui/stage/places-of';
 import { createClockSelector } from '../../src/ui/stage/use-flight-clock';
 import { clusterOf } from './cluster';
@@ -98,17 +97,24 @@ describe('during the vote after a kill', () => {
     expect(shown).toEqual([process, undefined]);
   });
 
-  it('the tally has every candidate, until one has a majority', () => {
+  it('the tally tells the tie, and then the leading candidate', () => {
     const { get, changes } = election();
     const shown = changes
       .flatMap(({ to }) => [to - 1, to])
       .map((when) => {
         get().seek(when);
         const { tally } = shownTally(get().entry.story.tallies(worldAtPlayhead(get())));
-        const candidates = openVote(placesOf(get()), ['S1', 'S2', 'S3', 'S4', 'S5'], tally);
-        return candidates.map(({ votes }) => votes).join('');
+        return [createTranslator('en')(tally.of), ...tally.quorums.map(({ have }) => have.map(({ id }) => id))].join(
+          ': ',
+        );
       });
-    expect([...new Set(shown)]).toEqual(['1111', '1021', '1012', '0112', '']);
+    expect([...new Set(shown)]).toEqual([
+      'Four candidates, one vote each',
+      'Votes for S3: 2,3',
+      'Votes for S4: 3,4',
+      'Votes for S4: 2,3,4',
+      'Votes for S4: 1,2,3,4',
+    ]);
   });
 
   it('each ballot keeps one speed', () => {

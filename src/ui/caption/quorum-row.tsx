@@ -3,7 +3,6 @@ import type { Tally } from '../../engine/contract/story';
 import { useWords } from '../../engine/i18n/use-words';
 import { worldAtPlayhead } from '../../engine/runs/selectors';
 import { usePlayer } from '../../state/player/use-player';
-import { Candidates, useCandidates } from './candidates';
 import { EndNote } from './end-note';
 import { KeyButton } from './help';
 import { QuorumMarks } from './quorum-marks';
@@ -30,13 +29,10 @@ export function QuorumRow(props: QuorumRowProps): JSX.Element {
   const t = useWords();
   const world = usePlayer(worldAtPlayhead);
   const note = useQuorumNote(tally, world);
-  const candidates = useCandidates(tally, world);
-  const isVoteOpen = candidates.length > 0 && answer === '';
   return (
     <div className="story-row">
       <div className="story-count">
-        {isVoteOpen && <Candidates candidates={candidates} />}
-        {tally === null || isVoteOpen ? null : (
+        {tally === null ? null : (
           <section className="story-tally" data-crowded={isCrowded(tally) || undefined} data-testid="tally">
             <h2>{t(tally.of)}</h2>
             {tally.quorums.map((quorum, i) => (

@@ -93,7 +93,7 @@ it('a talk does not go back to before the processes have started', () => {
 
 it.each([
   ['raft', 'vote-on-disk', 'were both elected', 'Votes for S3', 2],
-  ['raft', 'one-vote-a-term', 'S3 votes again', 'Votes in term 1', 1],
+  ['raft', 'one-vote-a-term', 'S3 votes again', 'Votes for S1', 1],
   ['raft', 'entries-on-disk', 'S2 crashes', 'ACKs for x = 1', 1],
   ['paxos', 'quorums-meet', 'P1 counts so few', 'Accepted replies to P1', 1],
 ])('%s without %s shows the tally behind “%s”', (protocol, rule, claim, title, count) => {

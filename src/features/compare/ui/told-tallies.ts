@@ -29,7 +29,11 @@ export function toldTallies(state: PlayerState): readonly Tally[] {
   const isOpen = told.occurrence.type !== 'event' || told.occurrence.event.kind === 'synced';
   const others = isOpen ? all : all.filter(({ by }) => by === 'nobody');
   // A candidate can vote for its rival, so its own tally would not show that vote.
-  const joint = ofEach[0]?.length ? all.filter(({ by }) => by === 'nobody') : [];
+  const isForRival = ({ by, slot, quorums }: Tally): boolean =>
+    by !== process &&
+    slot === null &&
+    quorums.some(({ have }) => have.some(({ id, coming }) => coming && id === process));
+  const joint = ofEach[0]?.length ? all.filter((tally) => tally.by === 'nobody' || isForRival(tally)) : [];
   return [ended, joint, ...ofEach].find(({ length }) => length > 0) ?? others;
 }
 

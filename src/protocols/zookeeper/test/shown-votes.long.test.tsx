@@ -63,7 +63,8 @@ it('no tally or final vote names the winner before another server votes for it',
     ].some(({ final }) => final),
   );
   expect(adopted).toBeGreaterThan(0);
-  expect([filled, worlds.findIndex((world) => story.tallies(world).length > 0)]).toEqual([adopted, adopted]);
+  const named = worlds.findIndex((world) => story.tallies(world).some(({ of }) => of.values.name === 'S2'));
+  expect([filled, named]).toEqual([adopted, adopted]);
 });
 
 it('a follower is never amber, also while it joins or waits for its disk', () => {

@@ -49,6 +49,7 @@ import {
   wrongOrChosen,
 } from '../story/parts';
 import { proposeVerb } from '../story/propose-verb';
+import { withRivals } from '../story/tallies';
 import { buttons } from './buttons';
 import {
   chosenCommand,
@@ -225,7 +226,7 @@ function marksOf(message: MultiMessage): readonly Token[] {
 function tallies(world: World<MultiPaxos>): readonly Tally[] {
   const { quorums, acceptors } = world.setup.config;
   const counting = (ids: typeof acceptors) => ids.filter((id) => acceptors.includes(id));
-  return world.processes.flatMap((server) => {
+  const all = world.processes.flatMap((server) => {
     const context = contextOf(server);
     if (context?.lead == null || isReplaced(world, context.lead.ballot, world.setup.rulesOff)) return [];
     const { ballot, promises, accepted } = context.lead;
@@ -251,6 +252,7 @@ function tallies(world: World<MultiPaxos>): readonly Tally[] {
       { of: say('tally.slot', { slot, value: vote?.value ?? '' }), by: server.id, era: ballot, slot: slot - 1 },
     );
   });
+  return withRivals(world, all, ({ by }) => contextOf(world.processes.find(({ id }) => id === by))?.lead?.ballot ?? 0);
 }
 
 function claims(past: MultiPast): readonly Claim[] {

@@ -1,5 +1,6 @@
 import type { Tally } from '../../../../engine/contract/story';
 import type { ProcessId } from '../../../../engine/kernel/ids';
+import type { ProtocolTypes } from '../../../../engine/kernel/protocol';
 import { nameIn, type World } from '../../../../engine/kernel/world';
 import { sendersTo } from '../../../shared/upcoming';
 import { quorumsIn } from '../../model/quorums';
@@ -7,7 +8,20 @@ import type { Paxos, PaxosContext } from '../../model/state';
 import { contextOf, phaseOf } from '../group';
 import { missingOf, say, tallyOf } from './parts';
 
-export const tallies = (world: World<Paxos>): readonly Tally[] => withEvidence(world, counts(world), promisedTo);
+export const tallies = (world: World<Paxos>): readonly Tally[] =>
+  withRivals(world, withEvidence(world, counts(world), promisedTo), ({ era }) => Number(era));
+
+/** The highest ballot leads, however many answers the others have. So its tally comes first, and its note names the next one. */
+export function withRivals<P extends ProtocolTypes>(
+  world: World<P>,
+  counted: readonly Tally[],
+  ballotOf: (tally: Tally) => number,
+): readonly Tally[] {
+  const [first, rival, ...rest] = counted.toSorted((a, b) => ballotOf(b) - ballotOf(a));
+  if (first === undefined || rival === undefined || rival.by === 'nobody') return counted;
+  const note = say('tally.rival', { name: nameIn(world, rival.by), ballot: ballotOf(rival) });
+  return [{ ...first, note: first.note ?? note }, rival, ...rest];
+}
 
 /**
  * The claim about a proposal says why it has this value. So the answers that it rests on stay in the picture, as long as its

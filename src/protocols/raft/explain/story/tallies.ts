@@ -5,6 +5,7 @@ import type { Sentence } from '../../../../engine/kernel/sentence';
 import { isRunning, nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { majority } from '../../../shared/quorum';
 import { sendersTo } from '../../../shared/upcoming';
+import { neededNote, tieTally } from '../../../shared/vote-tallies';
 import { entryAt, lastIndex, termAt } from '../../model/log';
 import type { Members } from '../../model/members';
 import type { RaftMessage } from '../../model/messages';
@@ -21,20 +22,16 @@ export function tallies(world: World<Raft>): readonly Tally[] {
   return [...votes(world), ...copies(world)];
 }
 
-/** More candidates than this have no room in one row. */
-const mostRivals = 3;
-
 /**
- * What the page shows first. Rivals share one tally, so that it does not change its subject while the votes split. Candidates that
- * reach no majority come last, because nothing depends on them.
+ * What the page shows first: the leading candidate, or a tie. Candidates that reach no majority come last, because nothing depends
+ * on them.
  */
 export const tallySheet = oncePer((world: World<Raft>): readonly Tally[] => {
-  const { members } = overviewOf(world);
   const all = tallies(world);
   const able = all.filter((tally) => tally.slot !== null || canWin(world, tally));
   const sheet = [...able, ...all.filter((tally) => !able.includes(tally))];
   if (sheet[0]?.slot !== null) return sheet;
-  const first = together(world, rivalsIn(world), members.outgoing.length > 0 ? 1 : mostRivals);
+  const first = leading(world, rivalsIn(world));
   return [first, ...sheet.filter(({ by }) => by !== first.by)];
 });
 
@@ -73,30 +70,22 @@ function askedAt(world: World<Raft>, tally: Tally): number {
   return isRunning(server) ? (server.timers.electionTimeout?.startedAt ?? 0) : 0;
 }
 
-/** One tally for all rivals. Those without room are at least named. */
-function together(world: World<Raft>, rivals: readonly Tally[], most: number): Tally {
-  const votesFor = ({ quorums: [quorum] }: Tally): number => quorum?.have.length ?? 0;
+/** The tally of the candidate that is ahead, with a note about its rivals, or a tie. */
+function leading(world: World<Raft>, rivals: readonly Tally[]): Tally {
+  const votesFor = ({ quorums }: Tally): number =>
+    new Set(quorums.flatMap(({ have }) => have.map(({ id }) => id))).size;
   // The page has just said who asked last.
   const order = (a: Tally, b: Tally): number => votesFor(b) - votesFor(a) || askedAt(world, b) - askedAt(world, a);
-  const ahead = rivals.toSorted(order).slice(0, most);
-  const shown = rivals.filter((tally) => ahead.includes(tally));
-  const others = rivals
-    .filter((tally) => !ahead.includes(tally))
-    .flatMap(({ by }) => (by === 'nobody' ? [] : nameIn(world, by)));
-  const first = shown[0] as Tally;
-  const note = others.length === 0 ? null : say('tally.others', { name: others, count: others.length });
-  if (shown.length === 1) return { ...first, note: note ?? first.note };
-  const terms = new Set(shown.map((tally) => termAsked(world, tally)));
-  const quorums = shown.flatMap(({ of, quorums }) =>
-    quorums.map((quorum) => ({ ...quorum, name: say('quorum.for', of.values) })),
-  );
-  const isFirst = asksFirst(askerIn(world, first));
+  const [first, ...others] = rivals.toSorted(order) as [Tally, ...Tally[]];
+  if (others.length === 0) return first;
   // Without this note, its voter would seem to vote twice.
-  const [oldVote = null] = shown.flatMap((tally) => oldVoteFor(world, askerIn(world, tally)) ?? []);
-  const term = isFirst ? 'next' : terms.size > 1 ? 'several' : Math.max(...terms);
-  // The note has no room in every window, so the title must say that candidates are missing.
-  const of = say('tally.rivals', note ? { term: 'some', shown: most, count: rivals.length } : { term });
-  return { ...first, of, by: 'nobody', quorums, note: note ?? oldVote };
+  const [oldVote] = rivals.flatMap((tally) => oldVoteFor(world, askerIn(world, tally)) ?? []);
+  // A server can say yes to several pre-votes, so those never split.
+  const tie = asksFirst(askerIn(world, first))
+    ? null
+    : tieTally(rivals.map(votesFor), oldVote ?? neededNote(first.quorums));
+  const name = others.map(({ of }) => String(of.values.name));
+  return tie ?? { ...first, note: oldVote ?? say('tally.others', { name, count: name.length }) };
 }
 
 const votes = oncePer((world: World<Raft>): readonly Tally[] => {
@@ -119,6 +108,23 @@ const votes = oncePer((world: World<Raft>): readonly Tally[] => {
     const against = world.processes.map(({ id }) => id).filter((id) => role.votes[id] === false);
     const oldVote = oldVoteFor(world, server);
     const of = say(isFirst ? 'tally.asksFirst' : 'tally.votes', { name: nameIn(world, server.id) });
+    const count = counted(
+      world,
+      context.stable.log.memberships.at(-1)?.members,
+      { have, coming, against, showsAllComing: true },
+      (id) => {
+        const voter = processOf(world, id);
+        if (against.includes(id)) return finding('why.refused', { name: nameIn(world, id) });
+        if (!isRunning(voter)) return finding('why.down', { name: nameIn(world, id) });
+        if (!areLinked(world, id, server.id)) return finding('why.cut', { name: nameIn(world, id) });
+        const { hearsLeader, leader } = voter.state.context;
+        if (hearsLeader && leader === null) return finding('why.lease', { name: nameIn(world, id) });
+        const { votedFor, term } = stableOf(voter);
+        return !isFirst && votedFor !== null && votedFor !== server.id && term === stable.term
+          ? finding('why.votedOther', { name: nameIn(world, id), other: nameIn(world, votedFor) })
+          : finding('why.silent', { name: nameIn(world, id) });
+      },
+    );
     return [
       {
         of,
@@ -126,24 +132,9 @@ const votes = oncePer((world: World<Raft>): readonly Tally[] => {
         slot: null,
         value: null,
         era: 'vacant',
-        note: oldVote ?? (isWriting ? say('tally.writing', of.values) : null),
-        ...counted(
-          world,
-          context.stable.log.memberships.at(-1)?.members,
-          { have, coming, against, showsAllComing: true },
-          (id) => {
-            const voter = processOf(world, id);
-            if (against.includes(id)) return finding('why.refused', { name: nameIn(world, id) });
-            if (!isRunning(voter)) return finding('why.down', { name: nameIn(world, id) });
-            if (!areLinked(world, id, server.id)) return finding('why.cut', { name: nameIn(world, id) });
-            const { hearsLeader, leader } = voter.state.context;
-            if (hearsLeader && leader === null) return finding('why.lease', { name: nameIn(world, id) });
-            const { votedFor, term } = stableOf(voter);
-            return !isFirst && votedFor !== null && votedFor !== server.id && term === stable.term
-              ? finding('why.votedOther', { name: nameIn(world, id), other: nameIn(world, votedFor) })
-              : finding('why.silent', { name: nameIn(world, id) });
-          },
-        ),
+        note:
+          oldVote ?? (isWriting ? say('tally.writing', of.values) : count.enough ? null : neededNote(count.quorums)),
+        ...count,
       } satisfies Tally,
     ];
   });

@@ -8,7 +8,9 @@ async function edgesOf(part: Locator) {
   return { left: x, top: y, right: x + width, bottom: y + height };
 }
 
-test('the row below the cards shows a whole answer, and all rivals next to the next question', async ({ page }) => {
+test('the row below the cards shows a whole answer, and a tally with rivals next to the next question', async ({
+  page,
+}) => {
   await openPage(page);
   await build(page, { protocol: 'raft', servers: '7', seed: '3' });
   const acts = async (...lines: readonly string[]): Promise<void> => {
@@ -29,7 +31,7 @@ test('the row below the cards shows a whole answer, and all rivals next to the n
 
   await acts('start S4', 'isolate S7', 'run until S5 candidate');
   const tally = page.getByTestId('tally');
-  await expect(tally.locator('h3')).toHaveCount(2);
+  await expect(page.getByText(/is a candidate too|candidates, /)).toBeVisible();
   await expect(page.getByTestId('next-question')).toBeVisible();
   expect((await edgesOf(tally)).right).toBeLessThan((await edgesOf(page.locator('.story-onward'))).left);
 });

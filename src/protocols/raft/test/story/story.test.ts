@@ -74,22 +74,18 @@ describe('the story of a Raft run', () => {
     ]);
   });
 
-  it('counts for all rivals, so that the tally keeps its subject while the votes split', () => {
-    const { trace } = shipped.find(({ id }) => id === 'raft-split-vote') ?? { trace: runOf('') };
-    const subjects = toArray(trace.steps).flatMap(({ index }) => {
-      const world = worldAt(trace, index);
-      const [tally] = story.tallies(world);
-      return tally === undefined
-        ? []
-        : [JSON.stringify([tally.of, tally.quorums.map(({ name }) => name?.values.name)])];
+  it('counts for the leading candidate and names its rival, or tells their tie', () => {
+    const { trace } = shipped.find(({ id }) => id === 'raft-split-vote');
+    const t = createTranslator('en');
+    const shown = toArray(trace.steps).flatMap(({ index }) => {
+      const [tally] = story.tallies(worldAt(trace, index));
+      return tally?.slot === null ? `${t(tally.of)}: ${t(tally.note ?? '')}` : [];
     });
-    const votes = (id: string, values: Facts, names: readonly unknown[]): string =>
-      JSON.stringify([{ id: `raft.story.tally.${id}`, values }, names]);
-    const changes = subjects.filter((subject, i) => subject !== subjects[i - 1]).slice(0, 3);
-    expect(changes).toEqual([
-      votes('votes', { name: 'S1' }, [undefined]),
-      votes('rivals', { term: 1 }, ['S1', 'S2']),
-      votes('votes', { name: 'S1' }, [undefined]),
+    expect([...new Set(shown)].slice(2, 6)).toEqual([
+      'Votes for S1: S2 is a candidate too.',
+      'Two candidates, one vote each: Three are needed.',
+      'Votes for S2: S1 is a candidate too.',
+      'Two candidates, two votes each: Three are needed.',
     ]);
   });
 
@@ -124,7 +120,7 @@ describe('the story of a Raft run', () => {
     expect(votes?.claim.says).toMatchObject({ id: 'raft.story.claim.enoughVotes', values: { name: 'S2' } });
     expect(givesUp?.claim.because?.values).toEqual({ term: 3, from: 'S1' });
     // The page draws as many voters as are needed, so they must be the ones that have voted first.
-    const sheet = story.tallies(worldAt(trace, (givesUp?.step ?? 0) - 1)).at(-1);
+    const sheet = story.tallies(worldAt(trace, (givesUp?.step ?? 0) - 1)).find(({ by }) => by === 2);
     const voters = sheet?.quorums[0]?.have.toSorted((a, b) => Number(a.coming) - Number(b.coming)).slice(0, 4);
     expect(voters?.map(({ id }) => id).sort()).toEqual([2, 4, 5, 6]);
   });
@@ -137,7 +133,7 @@ describe('the story of a Raft run', () => {
       .slice(1, 4)
       .map(({ step }) => story.tallies(worldAt(trace, step))[0]);
     const titles = [asks, asksToo, votes].map((tally) => tally && t(tally.of.id, tally.of.values));
-    expect(titles).toEqual(['Would vote for S2', 'Would vote', 'Votes for S2']);
+    expect(titles).toEqual(['Would vote for S2', 'Would vote for S2', 'Votes for S2']);
     expect(votes?.quorums.flatMap(({ have }) => have)).toEqual([]);
     const world = worldAt(trace, toArray(tell(trace, story).scenes)[1]?.step ?? 0);
     const stances = world.processes.flatMap((server) => story.place(server, world).stance);

@@ -123,8 +123,10 @@ function uncounted(world: Past<Raft>['head']['world'], { says }: Claim): readonl
   const isOver = newestLed(world) >= Number(says.values.term);
   if (tally?.slot !== null || isOver || !/claim\.(campaigns|again|rivals|votes|enoughVotes|asksFirst)$/.test(says.id))
     return [];
-  const { of, note, quorums } = tally;
-  const named = [of, note, ...quorums.map(({ name }) => name)].flatMap((each) => each?.values.name ?? []);
+  const { of, note } = tally;
+  // A tie names no candidate. The tallies of all of them follow it.
+  const subjects = of.id === 'story.tie' ? story.tallies(world).map((each) => each.of) : [of, note];
+  const named = subjects.flatMap((each) => each?.values.name ?? []);
   return named.includes(String(says.values.name)) ? [] : [`does not count for ${says.values.name}`];
 }
 

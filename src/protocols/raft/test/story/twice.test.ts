@@ -57,7 +57,7 @@ it('names the vote of an older term that a candidate counts, on its way and when
   const late = 'timer S1 electionTimeout in 0ms\nrun until S2 sends Vote\ndelay Vote S2 -> S1 by 50ms\ncut S1 -> S2\n';
   const again = `${setup}${late}timer S1 electionTimeout in 0ms\ntimer S2 electionTimeout in 0ms\nrun 2ms\n`;
   const [tally] = story.tallies(played(again).head.world);
-  expect([tally?.of.id, tally?.note?.id]).toEqual(['raft.story.tally.rivals', 'raft.story.tally.oldVote']);
+  expect(tally?.note?.id).toBe('raft.story.tally.oldVote');
   expect(story.claims(played(again)).map(({ because }) => because?.id)).not.toContain('raft.story.because.vain');
   const [said] = story.claims(played(`${setup}${late}timer S1 electionTimeout in 0ms\nrun until S1 leader`));
   expect(said?.because).toEqual({ id: 'raft.story.because.oldVote', values: { voter: 'S2', old: 1 } });

@@ -6,6 +6,7 @@ import type { Facts } from '../../../../engine/kernel/protocol';
 import type { Sentence } from '../../../../engine/kernel/sentence';
 import { lowerBound } from '../../../../engine/kernel/vector';
 import { isRunning, nameIn, processOf, type World } from '../../../../engine/kernel/world';
+import { neededNote, tieTally } from '../../../shared/vote-tallies';
 import type { ZooKeeperMessage } from '../../model/messages';
 import { isQuorum, quorumSize, weightOf } from '../../model/quorum-verifier';
 import type { ZooKeeper, ZooKeeperConfig } from '../../model/state';
@@ -28,10 +29,44 @@ export function tallies(world: World<ZooKeeper>): readonly Tally[] {
   return [...votes(world, overview), ...counting.flatMap((lead) => countsOf(world, lead))];
 }
 
-/** The votes for the best candidate, from its first supporter until the elected server announces an epoch. */
-function votes(world: World<ZooKeeper>, { config, leads, electors }: Overview): readonly Tally[] {
-  const candidate = adoptedCandidate(world);
-  if (candidate === null || leads.some(({ id, role }) => id === candidate && role.epochIsFixed)) return [];
+/**
+ * The votes for the leading candidate, or a tie, until the elected server announces an epoch. The best candidate leads once another
+ * server votes for it. Before that, it is the one with the most votes.
+ */
+function votes(world: World<ZooKeeper>, overview: Overview): readonly Tally[] {
+  const { config, electors, candidate: best } = overview;
+  const cast = electors.flatMap((id) => voteOf(processOf(world, id))?.leader ?? []).filter((id) => id >= 0);
+  const ranking = [...new Set(cast)]
+    .map((id) => ({ id, votes: cast.filter((each) => each === id).length }))
+    .sort((a, b) => b.votes - a.votes);
+  const adopted = adoptedCandidate(world);
+  if (adopted !== null)
+    return votesFor(
+      world,
+      adopted,
+      ranking.find(({ id }) => id !== adopted),
+    );
+  const [first, second] = ranking;
+  if (best === null || first === undefined || second === undefined) return [];
+  const needed = neededNote(
+    quorumsOf(config, { have: [], coming: [], whyNot: (id) => obstacle(world, id, best) }, null),
+  );
+  const tie = tieTally(
+    ranking.map(({ votes }) => votes),
+    needed,
+  );
+  return tie === null ? votesFor(world, first.id, second) : [tie];
+}
+
+interface Rival {
+  readonly id: ProcessId;
+  readonly votes: number;
+}
+
+/** `rival` is the other candidate with the most votes. */
+function votesFor(world: World<ZooKeeper>, candidate: ProcessId, rival: Rival | undefined): readonly Tally[] {
+  const { config, leads, electors } = overviewOf(world);
+  if (leads.some(({ id, role }) => id === candidate && role.epochIsFixed)) return [];
   // Some servers already follow the winner while others still vote.
   const have = config.voters.filter(
     (id) =>
@@ -46,6 +81,11 @@ function votes(world: World<ZooKeeper>, { config, leads, electors }: Overview): 
       : why('votesElse', { name: nameIn(world, id), other: nameIn(world, other) });
   };
   const counted = counters.length > 0 ? say('note.countedBy', { who: counters.map((id) => nameIn(world, id)) }) : null;
+  const quorums = quorumsOf(config, { have, coming: [], whyNot }, listName(world, config));
+  const open =
+    rival !== undefined && rival.votes >= have.length
+      ? say('note.rival', { name: nameIn(world, rival.id), votes: rival.votes })
+      : neededNote(quorums);
   return [
     {
       of: say('tally.votes', { name: nameIn(world, candidate) }),
@@ -54,8 +94,8 @@ function votes(world: World<ZooKeeper>, { config, leads, electors }: Overview): 
       value: null,
       era: 'vacant',
       enough: isEnough,
-      note: counted ?? (isEnough ? say('note.notCounted') : null),
-      quorums: quorumsOf(config, { have, coming: [], whyNot }, listName(world, config)),
+      note: counted ?? (isEnough ? say('note.notCounted') : open),
+      quorums,
     },
   ];
 }
