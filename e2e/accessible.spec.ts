@@ -1,5 +1,16 @@
 import { violationsIn } from './accessibility';
-import { command, inWorkbench, leaders, openPage, picture, pressInHeader, server, stage, toEnd } from './ensemble-page';
+import {
+  command,
+  inWorkbench,
+  leaders,
+  openPage,
+  picture,
+  pressInHeader,
+  server,
+  showView,
+  stage,
+  toEnd,
+} from './ensemble-page';
 import { expect, type Page, test } from './test';
 
 test.use(inWorkbench);
@@ -23,7 +34,7 @@ const views: readonly View[] = [
     name: 'a state and its ways out',
     part: '[data-testid=states]',
     open: async (page) => {
-      await page.getByTestId('view-states').click();
+      await showView(page, 'states');
       await page.getByTestId('states').getByRole('button').first().press('Enter');
     },
   },

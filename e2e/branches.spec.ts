@@ -1,5 +1,5 @@
 import { violationsIn } from './accessibility';
-import { branchCount, inWorkbench, notice, openPage, server, stepNumber } from './ensemble-page';
+import { inWorkbench, notice, openPage, server, stepNumber } from './ensemble-page';
 import { expect, type Page, test } from './test';
 
 test.use(inWorkbench);
@@ -22,7 +22,9 @@ test('an act in the past creates a branch, which the list opens, renames and del
   await expect(page.getByTestId('dialog-branches')).toHaveCount(0);
   await actBefore(page);
   await expect(server(page, 'S5')).toHaveAccessibleName(/dead/);
-  await page.getByTestId('story-branches').click();
+  // The kill has replaced only the rest of the scenario.
+  await expect(page.getByTestId('story-branches')).toHaveCount(0);
+  await page.keyboard.press('b');
   await expect(page.getByTestId('branch-1')).toHaveText('S5 dies');
   await expect(page.getByTestId('branch-1')).toHaveAttribute('aria-current', 'true');
   expect(await violationsIn(page, { part: '[data-testid=dialog-branches]' })).toEqual([]);
@@ -36,7 +38,8 @@ test('an act in the past creates a branch, which the list opens, renames and del
   await page.getByTestId('branch-0').click();
   await expect(page.getByTestId('dialog-branches')).toHaveCount(0);
   await expect(server(page, 'S5')).not.toHaveAccessibleName(/dead/);
-  expect(await branchCount(page)).toBe(2);
+  await page.keyboard.press('b');
+  await expect(page.getByTestId('branch-1')).toBeVisible();
 });
 
 test('a run continues until a condition, and stops at breakpoints', async ({ page }) => {

@@ -57,7 +57,7 @@ test.describe('on a phone', () => {
     await tapInSight(page.getByTestId('receipts'));
     await expect(page.getByTestId('menu').getByRole('listitem')).toHaveText(['create /a: OK', 'create /hello: OK']);
     await page.keyboard.press('Escape');
-    await tapInSight(page.getByTestId('view-states'));
+    await tapInSight(page.getByTestId('tab-states'));
     await expect(page.getByTestId('client')).toHaveCount(0);
     await expect(page.getByTestId('act-buttons').getByTestId('act-write')).toBeInViewport({ ratio: 1 });
   });

@@ -68,14 +68,14 @@ export const leaders = (page: Page): Locator => stage(page).locator('[data-role=
 export const notice = (page: Page): Locator => page.getByTestId('notice');
 export const claim = (page: Page): Locator => page.getByTestId('claim');
 
-export { showView } from '../scripts/show-view';
+export { openView, showView } from '../scripts/show-view';
 
 /** The number of the step at the playhead; -1 before the first. */
 export async function stepNumber(page: Page): Promise<number> {
   return Number(await stage(page).getAttribute('data-step'));
 }
 
-/** The number of branches. With one, the page does not mention it. */
+/** The number of branches. The page mentions it only after the user has replaced an act of their own. */
 export async function branchCount(page: Page): Promise<number> {
   const chip = page.getByTestId('story-branches');
   return (await chip.count()) === 0 ? 1 : Number(/\d+/.exec((await chip.textContent()) ?? '')?.[0]);

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { Ajv2020 } from 'ajv/dist/2020.js';
-import { exported, inWorkbench, openPage, pick, stepNumber, toEnd } from './ensemble-page';
+import { exported, inWorkbench, openPage, pick, showView, stepNumber, toEnd } from './ensemble-page';
 import {
   chooseFigure,
   chooseSteps,
@@ -78,7 +78,7 @@ test('the stage exports as SVG and PNG, in both themes', async ({ page }) => {
 test('pictures have the view on the screen, or any other', async ({ page }) => {
   await openPage(page);
   await toEnd(page);
-  await page.getByTestId('view-znodes').click();
+  await showView(page, 'znodes');
   await openExport(page);
   await chooseFigure(page, 'screen');
   const signs = {
@@ -104,7 +104,7 @@ test('Picture starts with the screen, and the user can copy a view alone, on whi
   await page.emulateMedia({ colorScheme: 'dark' });
   await openPage(page);
   await toEnd(page);
-  await page.getByTestId('view-logs').click();
+  await showView(page, 'logs');
   await openExport(page);
   await page.getByTestId('export-tab-picture').click();
   await expect(page.getByTestId('export-figure')).toHaveValue('screen');

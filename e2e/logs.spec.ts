@@ -1,5 +1,5 @@
 import { violationsIn } from './accessibility';
-import { openPage, stepNumber, toEnd } from './ensemble-page';
+import { openPage, showView, stepNumber, toEnd } from './ensemble-page';
 import { upright } from './phones';
 import { expect, test } from './test';
 
@@ -8,7 +8,7 @@ test('the logs follow the run, and shrink on a phone', async ({ page }) => {
   const logs = page.getByRole('table');
   const follower = logs.getByRole('row', { name: /^S1/ }).getByRole('cell');
   await toEnd(page);
-  await page.getByRole('tab', { name: 'Logs' }).click();
+  await showView(page, 'logs');
   await expect(page.getByTestId('story-time')).toHaveCount(0);
   await expect(follower).toHaveAccessibleName(/^create \/\S+ zxid 1\.1, committed$/);
   for (let count = 2; count <= 6; count++) {

@@ -5,7 +5,7 @@ import { expect, test } from './test';
 test('a lecturer reads, scrolls, explains and presents the messages of an election', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('/#scenario=main-leader-dies&step=176');
-  await expect(page.getByTestId('view-messages')).toBeVisible();
+  await expect(page.getByTestId('tab-messages')).toBeVisible();
   await page.keyboard.press('6');
   const view = page.getByTestId('messages');
   const diagram = page.getByTestId('message-diagram');

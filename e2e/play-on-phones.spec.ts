@@ -95,7 +95,7 @@ for (const [name, phone] of Object.entries({ upright, sideways }))
       await tapInSight(page.getByTestId('play'));
       await expect.poll(() => faultsOn(page)).toEqual([]);
 
-      await tapInSight(page.getByTestId('more-views'));
+      await tapInSight(page.getByTestId('tab-messages'));
       await tapInSight(page.getByTestId('view-time'));
       for (const part of [page.getByRole('tabpanel', { name: 'Time' }), claim(page)])
         await expect(part).toBeInViewport({ ratio: 0.98 });
@@ -105,7 +105,7 @@ for (const [name, phone] of Object.entries({ upright, sideways }))
         await tapInSight(page.getByTestId('reason-toggle'));
       }
       await expect(page.getByTestId('reason')).toBeInViewport({ ratio: 0.98 });
-      await tapInSight(page.getByTestId('close-view'));
+      await tapInSight(page.getByTestId('tab-messages'));
       await tapInSight(page.getByTestId('undo-choice'));
       await expect(server(page, 'S5')).toHaveAttribute('data-life', 'up');
     });
@@ -122,7 +122,7 @@ test.describe('a low phone', () => {
     await page.getByTestId('speed').selectOption('2');
     await expect(stage(page)).not.toHaveAttribute('data-by-hand');
     await tapInSight(page.getByTestId('view-states'));
-    await expect(page.getByRole('tabpanel', { name: 'States' })).toBeInViewport({ ratio: 0.98 });
+    await expect(page.getByRole('tabpanel', { name: 'State machine' })).toBeInViewport({ ratio: 0.98 });
     await tapInSight(page.getByRole('button', { name: 'Views' }));
     await tapInSight(page.getByTestId('close-view'));
     await expect(page.getByRole('tabpanel')).toHaveCount(0);
@@ -134,7 +134,7 @@ test.describe('a tablet', () => {
 
   test('has the view open below the whole stage', async ({ page }) => {
     await openPage(page);
-    await expect(page.getByRole('tabpanel', { name: 'States' })).toBeInViewport({ ratio: 0.98 });
+    await expect(page.getByRole('tabpanel', { name: 'State machine' })).toBeInViewport({ ratio: 0.98 });
     await expect(page.locator('[data-wire]').first()).toBeInViewport();
     await expect.poll(() => faultsOn(page)).toEqual([]);
   });

@@ -35,6 +35,7 @@ test('the cluster gets an observer, a size and a variant, and other screens lead
   await page.setViewportSize({ width: 1366, height: 650 });
   await openPage(page);
   const title = page.locator('.header-title');
+  await page.getByTestId('tab-states').click();
   await page.getByTestId('add-observer').click();
   await expect(title).toHaveText('A cluster with 5 servers and 1 observer');
   await expect(page.locator('[data-token=S6]')).toHaveAttribute('data-in', /^observing/);
@@ -110,7 +111,7 @@ for (const [name, device] of Object.entries({ upright, sideways }))
       expect(middles.filter((y, i) => middles.findIndex((other) => Math.abs(other - y) < 4) === i)).toHaveLength(2);
       await tapInSight(page.getByTestId('open-menu'));
       await expect(page.getByTestId('menu')).toContainText(
-        'ShareExperimentsWorkbenchLegend2 branchesAsk meModel-check this cluster',
+        'ShareExperimentsWorkbenchLegendAsk meModel-check this cluster',
       );
       await tapInSight(page.getByTestId('open-menu'));
       await expect(page.getByTestId('menu')).toHaveCount(0);

@@ -1,21 +1,21 @@
-import { claim, openPage, pressInHeader, showView, stepNumber, toEnd } from './ensemble-page';
+import { sharedLink } from '../scripts/release/page';
+import { claim, openPage, openView, pressInHeader, server, showView, stepNumber, toEnd } from './ensemble-page';
 import { expect, type Locator, type Page, test } from './test';
 
-const shownTab = (page: Page): Locator => page.getByTestId('band').getByRole('tab', { selected: true });
+const shownTab = (page: Page): Locator => openView(page).locator('.view-list').getByRole('tab', { selected: true });
 
 test('the band goes through the views and the chapters, and a link keeps its view', async ({ page }) => {
   await openPage(page);
   const view = page.getByRole('tabpanel');
   await toEnd(page);
-  await expect(shownTab(page)).toHaveText('States');
+  await expect(shownTab(page)).toHaveText('State machine');
   await expect(view).toContainText('LEADING');
   await page.keyboard.press('2');
   await expect(view).toContainText('All of it');
   await showView(page, 'znodes');
   await expect(view).toContainText('hello');
-  await shownTab(page).press('ArrowLeft');
+  await shownTab(page).press('ArrowDown');
   await expect(shownTab(page)).toHaveText('Logs');
-  await expect(page.getByTestId('view-time')).toHaveCount(0);
   await showView(page, 'time');
   await expect(view.getByTestId('story-time')).toBeVisible();
 
@@ -37,6 +37,34 @@ test('the band goes through the views and the chapters, and a link keeps its vie
   await page.goto('about:blank');
   await page.goto(link);
   await expect(shownTab(page)).toHaveText('Logs');
+});
+
+test('a second click closes the view, and a reload and a link keep it closed', async ({ page }) => {
+  await openPage(page);
+  const tabs = page.getByRole('tablist', { name: 'Views' }).getByRole('tab');
+  await expect(tabs).toHaveText(['States', 'Messages', 'Data', 'Network']);
+  const cardTop = async () => (await server(page, 'S1').boundingBox()).y;
+  const before = await cardTop();
+  await tabs.first().click();
+  await expect(openView(page)).toHaveCount(0);
+  expect(await cardTop()).toBeGreaterThan(before + 200);
+  await page.reload();
+  await expect(tabs.first()).toHaveAttribute('aria-selected', 'false');
+  const link = await sharedLink(page);
+  expect(link).toMatch(/&view=none$/);
+
+  await showView(page, 'logs');
+  for (const [address, names] of [
+    [link, []],
+    ['?embed', ['Time']],
+    ['#scenario=main-job', ['Time']],
+    ['', ['Logs']],
+  ] as const) {
+    await page.goto('about:blank');
+    await page.goto(`/${address}`);
+    await expect(tabs).toHaveCount(4);
+    await expect(shownTab(page)).toHaveText(names);
+  }
 });
 
 test('an embed has the view and the client that it names, and otherwise Time, as a link does', async ({ page }) => {

@@ -33,7 +33,8 @@ test('in WebKit, another server leads after a crash, and the state chart has its
   await click('[data-testid=open-menu]');
   await click('[data-testid=workbench]');
   await click('[data-process=S4]');
-  await click('[data-testid=view-states]');
+  await click('[data-testid=tab-data]');
+  await click('[data-testid=tab-states]');
   expect(await until(`document.querySelector('[data-token=S4]')?.dataset.in`)).toBe('leading.broadcast');
 });
 

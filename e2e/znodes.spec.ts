@@ -1,5 +1,5 @@
 import { violationsIn } from './accessibility';
-import { openPage, stepNumber, toEnd } from './ensemble-page';
+import { openPage, showView, stepNumber, toEnd } from './ensemble-page';
 import { expect, test } from './test';
 
 test('the znodes of each server can be read by keyboard, with what a dead one lacks', async ({ page }) => {
@@ -9,7 +9,7 @@ test('the znodes of each server can be read by keyboard, with what a dead one la
     await page.keyboard.press(key);
     await toEnd(page);
   }
-  await page.getByTestId('view-znodes').click();
+  await showView(page, 'znodes');
   const view = page.getByTestId('znodes');
   await expect(view.getByRole('treeitem', { name: 'a, new, not yet on S5' })).toHaveAccessibleName(
     /S5 \(on disk\): does not exist/,

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { pressInHeader } from '../../e2e/ensemble-page';
+import { pressInHeader, showView } from '../../e2e/ensemble-page';
 import { sheetNames } from '../../src/engine/contract/sheet-names';
 import { recorderIn } from './make-calls';
 import { characterKeysSwitch, readStorage, sharedLink, untilOpened } from './page';
@@ -11,7 +11,7 @@ type Unseen = Omit<ScreenSample, 'seen'>;
 
 const place = 'scenario=session-stale-read&step=100';
 
-/** A chosen sheet, flash card, pace or public address, and shortcuts and parts of the report that are off. Another browser reads each of them. */
+/** A chosen view, sheet, flash card, pace or public address, and shortcuts and parts of the report that are off. Another browser reads each of them. */
 export async function makeChoiceScreens(visit: Visit, folder: string): Promise<readonly ScreenSample[]> {
   // Auto would choose another sheet in this run, and at `place`.
   const file = recorderIn(folder).save('with-view.txt', '---\nservers: 3\nview: inside requests\n---\nrun settled\n');
@@ -22,6 +22,8 @@ export async function makeChoiceScreens(visit: Visit, folder: string): Promise<r
     { kind: 'scenario', link: '', file, item: 'requests' },
     { kind: 'list', link: '#question=the-log.explain-raft', item: 'the-log.explain-raft' },
     await visit(choosePace),
+    await visit(chooseLogs),
+    ...(await visit(closeView)),
     await visit(chooseAddress),
     await visit(turnOffCharacterKeys),
     await visit(turnOffReportParts),
@@ -48,6 +50,24 @@ async function choosePace(page: Page): Promise<Unseen> {
   await untilOpened(page);
   await page.getByTestId('speed').selectOption('explain');
   return { kind: 'pace', link: '', stored: await readStorage(page) };
+}
+
+async function chooseLogs(page: Page): Promise<Unseen> {
+  await page.goto('/');
+  await untilOpened(page);
+  await showView(page, 'logs');
+  return { kind: 'chosen view', link: '', stored: await readStorage(page) };
+}
+
+/** A closed view, in the storage and in a link. */
+async function closeView(page: Page): Promise<readonly Unseen[]> {
+  await page.goto('/#scenario=main-job&step=120&view=states');
+  await untilOpened(page);
+  await page.getByTestId('tab-states').click();
+  return [
+    { kind: 'run', link: await sharedLink(page) },
+    { kind: 'chosen view', link: '', stored: await readStorage(page) },
+  ];
 }
 
 async function turnOffCharacterKeys(page: Page): Promise<Unseen> {

@@ -147,7 +147,7 @@ async function typeCommands(page: Page): Promise<Links> {
 }
 
 async function showTree(page: Page): Promise<void> {
-  await page.getByTestId('view-znodes').click();
+  await showView(page, 'znodes');
   await toEnd(page);
 }
 

@@ -105,6 +105,7 @@ export interface ScreenSample {
     | 'zoo.cfg'
     | 'settings'
     | 'pace'
+    | 'chosen view'
     | 'character keys'
     | 'report parts'
     | 'public address'

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { FrameLocator, Locator, Page } from '@playwright/test';
 import { openExport } from '../../e2e/export-files';
+import { openView } from '../show-view';
 import { characterKeysSwitch, dropFile, fillStorage, openFrame, sharedAddress, sharedLink, untilOpened } from './page';
 import type { ScreenSample } from './samples';
 
@@ -46,6 +47,9 @@ export async function seenOn(
       // The menu has only the speeds until Play has started.
       await page.getByTestId('speed').locator('[value=explain]').waitFor({ state: 'attached' });
       return { explainsEveryStep: (await page.getByTestId('speed').inputValue()) === 'explain' };
+    case 'chosen view':
+      await untilOpened(page);
+      return { view: (await runOn(page)).view };
     case 'character keys':
       return { areOn: await (await characterKeysSwitch(page)).isChecked() };
     case 'report parts': {
@@ -138,9 +142,8 @@ export const codeField = (page: Page): Locator => page.locator('.cm-content');
 
 async function runOn(page: Page | FrameLocator, sheet?: string): Promise<Readonly<Record<string, unknown>>> {
   if (sheet) await page.locator(`[data-testid=inside][data-sheet=${sheet}]`).waitFor();
-  const view = await page
-    .locator('[data-testid^=view-][aria-selected=true]')
-    .evaluate(({ dataset }) => dataset.testid?.replace('view-', ''));
+  await page.getByTestId('band').waitFor();
+  const view = (await openView(page).count()) === 0 ? 'none' : await openView(page).getAttribute('data-view');
   const filling = page.locator('[data-testid=fill-screen][aria-pressed=true]');
   const isFull = (await filling.count()) > 0;
   // Only the stage has the step.

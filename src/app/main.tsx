@@ -6,6 +6,7 @@ import type { Registry } from '../engine/runs/registry';
 import { currentTrace } from '../engine/runs/selectors';
 import { beforeFirst } from '../engine/runs/timeline';
 import { tellInParts } from '../engine/story/telling';
+import { rememberViews } from '../state/page/chosen-view';
 import type { PageStore } from '../state/page/contract';
 import { createPage } from '../state/page/create-page';
 import { currentState, followCurrentRun } from '../state/page/current-run';
@@ -82,6 +83,7 @@ function firstPage(registry: Registry): PageStore {
   const page = createPage(createPlayer(registry, browserClock(window), manner), memory);
   watchDownloads(window, () => currentState(page).tell(missingNotice));
   followRoot(page, window);
+  rememberViews(memory);
   followRunViews(page);
   guardCode(page);
   collectText(() => page.getState().where.dialog?.id === 'picker');

@@ -5,7 +5,7 @@ import { InvariantsLine } from '../features/workbench/ui/invariants/invariants-l
 import { NearTime } from '../features/workbench/ui/near-time';
 import { Tools } from '../features/workbench/ui/tools';
 import type { BandProps } from '../ui/band/band';
-import { useShownView } from '../ui/band/shown-view';
+import { useIsViewOpen, useShownView } from '../ui/band/shown-view';
 import { useFullParts } from '../ui/band/use-run-parts';
 import { NoticeLine, useIsNoticed } from '../ui/caption/notice-line';
 import { SkipToRun } from '../ui/controls/skip-link';
@@ -28,19 +28,20 @@ const grid = { inspector: 300, events: 340, commands: 42, bandShare: 0.36 };
 export function Workbench(): JSX.Element {
   const page = useMeasures(false);
   const isNoticed = useIsNoticed();
-  const view = { name: useShownView() };
+  const name = useShownView();
+  const full = useFullParts();
+  const view = useIsViewOpen(false) || full ? { name } : null;
   const { width, height } = pageBox(page);
-  const bandHeight = grid.bandShare * height;
+  const layout = useLayoutOf({
+    box: full ? pageBox(page) : { width, height: view ? grid.bandShare * height : undefined },
+    kind: 'compact',
+    parts: { ...full, controls: 'buttons', notice: isNoticed || full?.notice === true, view },
+  });
+  const bandHeight = view ? grid.bandShare * height : layout.bottom;
   const stage = useLayoutOf({
     box: { width: width - grid.inspector - grid.events, height: height - bandHeight - grid.commands },
     kind: 'compact',
     parts: { ...stageParts, verbs: true },
-  });
-  const full = useFullParts();
-  const layout = useLayoutOf({
-    box: full ? pageBox(page) : { width, height: bandHeight },
-    kind: 'compact',
-    parts: { ...full, controls: 'buttons', notice: isNoticed || full?.notice === true, view },
   });
   const band: BandProps = {
     buttons: <BenchBar />,

@@ -1,5 +1,5 @@
 import { preferredLanguage } from '../../engine/i18n/languages';
-import { memoryOver, rememberedLanguage, rememberedTheme } from '../../state/page/memory';
+import { memoryOver, rememberedLanguage, rememberedTheme, viewKey } from '../../state/page/memory';
 import { themeSeen } from '../theme-seen';
 import { isRunExpected } from '../visit/expected';
 import { isTooOld } from './is-too-old';
@@ -13,10 +13,12 @@ const language = rememberedLanguage(memory) ?? preferredLanguage(navigator.langu
 const query = new URLSearchParams(window.location.search);
 
 const isElsewhere = ['embed', 'notes'].some((key) => query.has(key)) || memory.read('workbench') === 'on';
+// The picture has the view of a first visit, and another one would move the stage.
+const hasOwnView = memory.read(viewKey) !== null;
 
 if (window.location.protocol === 'file:') showNotLoaded(document, 'as-file');
 else if (isTooOld(window)) showNotLoaded(document, 'too-old');
-else if (!isElsewhere && !isRunExpected(window.location, memory)) {
+else if (!isElsewhere && !hasOwnView && !isRunExpected(window.location, memory)) {
   root.lang = language;
   root.dataset.theme = themeSeen(rememberedTheme(memory), window);
   root.dataset.shell = language;

@@ -3,7 +3,7 @@ import { pdfIn } from '../../engine/lessons/file-head';
 import { embedLink, iframeText } from '../../engine/sharing/embed-query';
 import { linkOf } from '../../engine/sharing/link';
 import type { Refused } from '../../engine/sharing/one-file/content';
-import { withSheet } from '../../engine/story/named-view';
+import { type LinkedView, noView, withSheet } from '../../engine/story/named-view';
 import { fitsLink, packLecture, unpackLecture, withoutComments } from '../../features/lecture/model/lecture-link';
 import { packedLecture } from '../../features/lecture/ui/held-lectures';
 import { loadedLectures } from '../../features/lecture/ui/loaded-lectures';
@@ -15,7 +15,7 @@ import { isViewFull } from '../../state/page/full-view';
 import { isOneFile } from '../../state/page/one-file';
 import type { Route } from '../../state/page/route';
 import { addressOf } from '../../state/page/routes';
-import { viewOn } from '../../ui/band/shown-view';
+import { isViewOpenOn, viewOn } from '../../ui/band/shown-view';
 import { linkBase } from '../../ui/files/public-address';
 import { loadProtocols } from '../registry';
 import { crashLinkOf } from './follow-crash-link';
@@ -39,7 +39,10 @@ export const sharePorts = (page: PageStore): SharePorts => ({
 });
 
 const linkToRun = (page: PageStore, base: string): Promise<MadeLink> =>
-  linkOf(savedPresent(page), base, withSheet(viewOn(page), chosenSheet()), isViewFull(), crashLinkOf(page));
+  linkOf(savedPresent(page), base, linkedView(page), isViewFull(), crashLinkOf(page));
+
+const linkedView = (page: PageStore): LinkedView =>
+  isViewOpenOn(page) ? withSheet(viewOn(page), chosenSheet()) : noView;
 
 async function fileOfRun(page: PageStore): Promise<FileToSave | Refused> {
   const made = await linkToRun(page, '');

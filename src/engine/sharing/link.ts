@@ -1,6 +1,6 @@
 import { sheetNames } from '../contract/sheet-names';
 import type { Sentence } from '../kernel/sentence';
-import { type NamedView, withSheet } from '../story/named-view';
+import { type LinkedView, noView, withSheet } from '../story/named-view';
 import { isViewName, viewNames } from '../story/view-facts';
 import { crc32 } from '../trace-formats/crc32';
 import { fromBase64Url, toBase64Url } from './base64url';
@@ -33,7 +33,7 @@ export type MadeLink =
 export async function linkOf(
   saved: SavedRun,
   base: string,
-  view?: NamedView,
+  view?: LinkedView,
   isFull = false,
   crash?: CrashLink,
 ): Promise<MadeLink> {
@@ -79,11 +79,12 @@ interface Address {
 const viewWord = /&view=([^&]*)/;
 const sheetWord = /&sheet=([^&]*)/;
 
-/** The view that an address names, in its query or else in its fragment. */
-export function viewIn({ hash, search }: Address): NamedView | null {
+/** The view that an address names, in its query or else in its fragment. The query can belong to the host, so `none` means nothing there. */
+export function viewIn({ hash, search }: Address): LinkedView | null {
   const query = new URLSearchParams(search);
   const [ofQuery, ofFragment] = [query.get('view'), viewWord.exec(hash)?.[1]];
   if (isViewName(ofQuery)) return withSheet(ofQuery, query.get('sheet'));
+  if (ofFragment === noView) return noView;
   return isViewName(ofFragment) ? withSheet(ofFragment, sheetWord.exec(hash)?.[1]) : null;
 }
 
@@ -104,12 +105,12 @@ export const hasClientIn = ({ hash, search }: Address): boolean =>
 /** Reads a link from the fragment of an address, or else from its query (`?scenario=...`). */
 export async function readLink(address: Address): Promise<Linked> {
   const view = viewWord.exec(address.hash)?.[1];
-  if (view !== undefined && !isViewName(view)) {
-    const values = { found: quoted(view), expected: viewNames.join(', ') };
+  if (view !== undefined && view !== noView && !isViewName(view)) {
+    const values = { found: quoted(view), expected: [...viewNames, noView].join(', ') };
     return { type: 'problem', problem: { id: 'sharing.problem.view', values } };
   }
   const sheet = sheetWord.exec(address.hash)?.[1];
-  if (sheet !== undefined && (view === undefined || withSheet(view, sheet) === view)) {
+  if (sheet !== undefined && (!isViewName(view) || withSheet(view, sheet) === view)) {
     const values = { found: quoted(sheet), expected: sheetNames.join(', ') };
     return { type: 'problem', problem: { id: 'sharing.problem.sheet', values } };
   }

@@ -4,6 +4,11 @@ import { type ViewName, viewNames } from './view-facts';
 /** A view, perhaps with its sheet: `logs` or `inside votes`. */
 export type NamedView = ViewName | SheetView;
 
+/** How a link or the browser's storage says that the view is closed. */
+export const noView = 'none';
+
+export type LinkedView = NamedView | typeof noView;
+
 /** Only the view, if it has no such sheet. */
 export const withSheet = (view: ViewName, sheet: string | null | undefined): NamedView =>
   readSheetView(`${view} ${sheet}`) ?? view;

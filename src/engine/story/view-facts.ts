@@ -1,9 +1,17 @@
 import type { ProtocolEntry } from '../contract/entry';
 
+/** The tabs below the stage, in their order. */
+export const tabNames = ['states', 'messages', 'data', 'network'] as const;
+
+export type TabName = (typeof tabNames)[number];
+
 /** What other code must know of a view. Its components are in `src/ui/band/views.ts`. */
 export interface ViewFacts {
   /** The key that shows it. */
   readonly key: string;
+  readonly tab: TabName;
+  /** Its tab lists it first, and opens with it. The others follow in the order of their keys. */
+  readonly leadsTab?: boolean;
   /** A `low` view fits below the cards even on a phone. A `tall` one takes their place in a lesson. */
   readonly height?: 'low' | 'tall';
   /** Its text shrinks with its room, so it gets more: on a phone and in a talk, the place of the cards. */
@@ -30,15 +38,23 @@ export interface ViewFacts {
   hasAnswerFigure?(entry: ProtocolEntry, sheet: string | null): boolean;
 }
 
-/** The views below the stage, in the order of their tabs. Links, embeds and lessons use these names. */
+/** The views below the stage, in the order of their keys. Links, embeds and lessons use these names. */
 const rows = {
-  states: { key: '1', showsOneRole: true, hasAnswerFigure: () => true },
-  algorithm: { key: '2', showsOneRole: true },
-  logs: { key: '3', height: 'low', printsWithoutStage: true, hasAnswerFigure: ({ story }) => story.logs !== undefined },
-  znodes: { key: '4', hasAnswerFigure: ({ znodes }) => znodes !== undefined },
-  time: { key: '5', height: 'low', isTimeLine: true, hasRange: true },
+  states: { key: '1', tab: 'states', showsOneRole: true, hasAnswerFigure: () => true },
+  algorithm: { key: '2', tab: 'states', showsOneRole: true },
+  logs: {
+    key: '3',
+    tab: 'data',
+    height: 'low',
+    printsWithoutStage: true,
+    hasAnswerFigure: ({ story }) => story.logs !== undefined,
+  },
+  znodes: { key: '4', tab: 'data', leadsTab: true, hasAnswerFigure: ({ znodes }) => znodes !== undefined },
+  time: { key: '5', tab: 'messages', height: 'low', isTimeLine: true, hasRange: true },
   messages: {
     key: '6',
+    tab: 'messages',
+    leadsTab: true,
     height: 'tall',
     hasNames: true,
     hasRange: true,
@@ -50,12 +66,13 @@ const rows = {
   },
   inside: {
     key: '7',
+    tab: 'states',
     height: 'tall',
     isScaled: true,
     statesRules: true,
     hasAnswerFigure: ({ sheets = [] }, sheet) => sheets.some((each) => each === sheet),
   },
-  network: { key: '8' },
+  network: { key: '8', tab: 'network' },
 } satisfies Record<string, ViewFacts>;
 
 export type ViewName = keyof typeof rows;

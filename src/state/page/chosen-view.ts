@@ -1,57 +1,60 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { ProtocolEntry } from '../../engine/contract/entry';
-import { type NamedView, sheetNameIn, viewNameIn } from '../../engine/story/named-view';
-import type { ViewName } from '../../engine/story/view-facts';
+import { type LinkedView, type NamedView, noView, sheetNameIn, viewNameIn } from '../../engine/story/named-view';
+import { isViewName, type ViewName } from '../../engine/story/view-facts';
 import { usePlayer } from '../player/use-player';
 import { chooseSheet, setSheetOfRun } from './chosen-sheet';
 import { setCrashPanelOpen } from './crash-panel';
+import { type Memory, viewKey } from './memory';
+
+/** Who has chosen: the user, in this visit or an `earlier` one, a link or run that has `named` a view, or a link that has `implied` one. */
+export type ViewSource = 'user' | 'earlier' | 'named' | 'implied';
 
 interface Choice {
-  /** For every run that offers it. With null, a screen shows its usual view, and the sheet of a phone is closed. */
+  /** For every run that offers it. With null, the view is closed, and a screen that cannot close it shows its usual one. */
   readonly view: ViewName | null;
+  /** Null until there is a choice. */
+  readonly source: ViewSource | null;
   /** Whether it was chosen for a run with a main view. A choice in another run must not hide that view. */
   readonly replacesMain: boolean;
-  /** Whether it only stands in for the view that a link did not name. */
-  readonly isImplied: boolean;
   /** The one that the current run names. It shows until the user chooses. */
   readonly ofRun: ViewName | null;
 }
 
-const store = createStore<Choice>()(() => ({ view: null, replacesMain: false, isImplied: false, ofRun: null }));
+export type ViewChoice = Pick<Choice, 'view' | 'source'>;
 
-const viewOf = ({ view, replacesMain, ofRun }: Choice, { mainView }: ProtocolEntry): ViewName | null =>
-  ofRun ?? (replacesMain ? view : (mainView ?? view));
+const store = createStore<Choice>()(() => ({ view: null, source: null, replacesMain: false, ofRun: null }));
 
-/** `entry` is that of the run for which the view is chosen. */
-export function chooseView(view: ViewName | null, entry: ProtocolEntry): void {
+function choiceFor(choice: Choice, { mainView }: ProtocolEntry): ViewChoice {
+  const named = choice.ofRun ?? (choice.replacesMain ? undefined : mainView);
+  return named === undefined ? choice : { view: named, source: 'named' };
+}
+
+/** `entry` is that of the run for which the view is chosen. Null closes the view. Later visits start with a choice of the user. */
+export function chooseView(view: ViewName | null, entry: ProtocolEntry, source: ViewSource = 'user'): void {
   setCrashPanelOpen(false);
-  store.setState({ view, replacesMain: entry.mainView !== undefined, isImplied: false, ofRun: null });
+  store.setState({ view, source, replacesMain: entry.mainView !== undefined, ofRun: null });
 }
 
-export const chosenView = (entry: ProtocolEntry): ViewName | null => viewOf(store.getState(), entry);
+export const viewChoice = (entry: ProtocolEntry): ViewChoice => choiceFor(store.getState(), entry);
+export const chosenView = (entry: ProtocolEntry): ViewName | null => viewChoice(entry).view;
 
-export function useChosenView(): ViewName | null {
+export function useViewChoice(): ViewChoice {
   const entry = usePlayer((state) => state.entry);
-  return viewOf(useStore(store), entry);
-}
-
-/** Whether the user, a link or the run has asked for a view. Only such a view may take the room of a phone's stage. */
-export function useIsViewWanted(): boolean {
-  const entry = usePlayer((state) => state.entry);
-  const choice = useStore(store);
-  return viewOf(choice.isImplied ? { ...choice, view: null } : choice, entry) !== null;
+  return choiceFor(useStore(store), entry);
 }
 
 /** A link without a view is older than the views, and its author has seen the time line. */
-export function chooseLinkedView(named: NamedView | null, entry: ProtocolEntry): void {
-  if (named === null)
-    return store.setState(({ view, isImplied }) => ({
-      view: view ?? 'time',
-      replacesMain: false,
-      isImplied: isImplied || view === null,
-    }));
-  chooseView(viewNameIn(named), entry);
+export function chooseLinkedView(linked: LinkedView | null, entry: ProtocolEntry): void {
+  if (linked === null)
+    return store.setState(({ view, source }) =>
+      view === null || source === 'earlier'
+        ? { view: 'time', source: 'implied', replacesMain: false }
+        : { replacesMain: false },
+    );
+  const named = linked === noView ? null : linked;
+  chooseView(viewNameIn(named), entry, 'named');
   chooseSheet(sheetNameIn(named));
 }
 
@@ -59,4 +62,15 @@ export function chooseLinkedView(named: NamedView | null, entry: ProtocolEntry):
 export function setViewOfRun(named: NamedView | null): void {
   store.setState({ ofRun: viewNameIn(named) });
   setSheetOfRun(sheetNameIn(named));
+}
+
+/** Starts with the choice of an earlier visit, and saves the user's choices until the returned function is called. */
+export function rememberViews(memory: Memory): () => void {
+  const stored = memory.read(viewKey);
+  const view = isViewName(stored) ? stored : null;
+  store.setState({ view, source: view !== null || stored === noView ? 'earlier' : null, replacesMain: false });
+  return store.subscribe((now, before) => {
+    const isNew = now.view !== before.view || now.source !== before.source;
+    if (isNew && now.source === 'user') memory.write(viewKey, now.view ?? noView);
+  });
 }

@@ -27,6 +27,9 @@ export function memoryOver(storage: () => Pick<Storage, 'getItem' | 'setItem'>):
   };
 }
 
+/** The view that the user has chosen last, or `none`. */
+export const viewKey = 'view';
+
 export const noMemory: Memory = { read: () => null, write: () => undefined };
 
 export function rememberedLanguage(memory: Memory): Language | null {

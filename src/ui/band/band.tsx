@@ -1,12 +1,11 @@
 import { type JSX, type ReactNode, useId } from 'react';
-import { useWords } from '../../engine/i18n/use-words';
 import { useHasUndo } from '../caption/undo-button';
 import type { Box, ViewProps } from '../layout/box';
 import { useLayout } from '../layout/use-layout';
 import { FillButton } from '../views/fill-button';
 import { BandNotice } from './band-notice';
 import { ChapterSlider } from './chapter-slider';
-import { ViewPane } from './view-pane';
+import { OpenView } from './open-view';
 import { ViewTabs } from './view-tabs';
 import './band.css';
 import './handheld-band.css';
@@ -23,11 +22,17 @@ export interface BandProps extends Pick<ViewProps, 'isEditable'> {
 
 /** Below the stage: the controls, the chapters as a slider, and one view. */
 export function Band({ buttons, notice, hasTabs = true, isEditable, time }: BandProps): JSX.Element {
-  const t = useWords();
   const id = useId();
-  const { kind, width, parts, boxes, handheld } = useLayout();
+  const { kind, width, parts, handheld } = useLayout();
   const view = parts.view?.name ?? null;
-  const mostChapters = handheld !== null && handheld.shape !== 'tablet' ? 1 : width < 1000 ? 3 : 4;
+  const mostChapters =
+    handheld !== null && handheld.shape !== 'tablet'
+      ? 2
+      : width < 1000
+        ? 3
+        : kind === 'laptop' && width >= 1400
+          ? 6
+          : 4;
   const hasUndo = useHasUndo();
   return (
     <div className={`band is-${kind}`} data-testid="band">
@@ -37,11 +42,7 @@ export function Band({ buttons, notice, hasTabs = true, isEditable, time }: Band
         {hasTabs && <ViewTabs view={view} paneId={id} />}
       </div>
       <BandNotice>{notice}</BandNotice>
-      {view !== null && (
-        <div id={id} className="band-pane" role="tabpanel" aria-label={t(`story.view.${view}`)}>
-          <ViewPane view={view} box={boxes.view} isEditable={isEditable} time={time} />
-        </div>
-      )}
+      {view !== null && <OpenView id={id} view={view} hasTabs={hasTabs} isEditable={isEditable} time={time} />}
       {view !== null && hasTabs && kind === 'laptop' && <FillButton />}
     </div>
   );

@@ -16,8 +16,8 @@ import { useDrag } from './use-drag';
 import { useLastSeenScene } from './use-last-seen-scene';
 import './chapter-slider.css';
 
-/** Of many chapters, only the current one and its neighbours have room for a name. */
-const withNeighbours = 3;
+/** If some chapters are folded, their lists take room too. Where only two names fit, the current chapter keeps its own. */
+const namedAmongMany = (most: number): number => (most < 3 ? 1 : Math.max(3, most - 1));
 
 type Seconds = Pick<Segment, 'from' | 'to'>;
 
@@ -32,7 +32,7 @@ export function ChapterSlider({ most }: { readonly most: number }): JSX.Element 
   const [held, hold] = useState<{ readonly centre: number; readonly seen: number } | null>(null);
   const { centre, seen } = held ?? { centre: present, seen: lastSeen };
   const segments = useMemo(() => segmentsOf(run, seen), [run, seen]);
-  const parts = partsAround(segments.length, centre, segments.length > most ? Math.min(most, withNeighbours) : most);
+  const parts = partsAround(segments.length, centre, segments.length > most ? namedAmongMany(most) : most);
   const track = useRef<HTMLDivElement>(null);
   const secondsOf = ({ first, end }: Part): Seconds => ({
     from: segments[first]?.from ?? 0,

@@ -11,7 +11,7 @@ import { BandNotice } from './band-notice';
 import { ChapterSlider } from './chapter-slider';
 import { useShownView } from './shown-view';
 import { ViewPane } from './view-pane';
-import { offeredViews } from './views';
+import { listedViews } from './views';
 import './band.css';
 
 /** The band where the tabs have no room: a menu chooses the view, and the time line needs no second slider. */
@@ -20,7 +20,7 @@ export function SmallBand(): JSX.Element {
   const { boxes, parts } = useLayout();
   const view = useShownView();
   const entry = usePlayer((state) => state.entry);
-  const names = offeredViews(entry);
+  const names = listedViews(entry);
   const isTime = viewFacts[view].isTimeLine;
   return (
     <div className={isTime ? 'band is-small is-clear' : 'band is-small'} data-testid="band">

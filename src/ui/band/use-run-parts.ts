@@ -6,7 +6,6 @@ import type { AnyWorld } from '../../engine/runs/any-trace';
 import { worldAtPlayhead } from '../../engine/runs/selectors';
 import { rulesOffText } from '../../engine/story/rules-off';
 import { factsOfView } from '../../engine/story/view-facts';
-import { useChosenView, useIsViewWanted } from '../../state/page/chosen-view';
 import { useIsCrashPanelOpen } from '../../state/page/crash-panel';
 import { useIsViewFull } from '../../state/page/full-view';
 import { usePresenting } from '../../state/page/talk/presenting';
@@ -16,21 +15,19 @@ import { useAsked } from '../caption/asking';
 import { isCrowded } from '../caption/quorum-row';
 import { useSummaryWidth } from '../caption/run-end';
 import { offersClient } from '../client/offers-client';
-import { pageBox } from '../layout/layout-of';
 import type { PageMeasures } from '../layout/measures';
 import { type Parts, stageParts } from '../layout/parts';
-import { isTablet } from '../layout/phone-heights';
 import { usePlayedRules } from '../stage/rules-off';
-import { useShownView } from './shown-view';
+import { isSheetOn, useIsViewOpen, useShownView } from './shown-view';
 import { views } from './views';
 
 /**
- * The parts of a whole run with the view that the user has chosen. With `isSheet`, as on a phone, the view is closed until there is such a choice.
+ * The parts of a whole run with the view that the user has chosen. With `isSheet`, as on a phone, a view can take the room of the stage.
  * Without tabs, only the main view of a protocol is left.
  */
 export function useRunParts(isSheet: boolean, hasTabs = true): Parts {
   const shown = useShownView();
-  const isClosed = useChosenView() === null && isSheet;
+  const isClosed = !useIsViewOpen(false);
   const { mainView = null } = usePlayer(({ entry }) => entry);
   const name = !hasTabs ? mainView : isClosed ? null : shown;
   const leastHeight = usePlayer(useShallow((state) => (name === null ? undefined : views[name].leastHeight?.(state))));
@@ -49,11 +46,11 @@ export function useRunParts(isSheet: boolean, hasTabs = true): Parts {
 
 /** The parts of Play on this page. */
 export function usePlayParts(page: PageMeasures): Parts {
-  const isSheet = page.kind === 'phone' && !isTablet(pageBox(page));
+  const isSheet = isSheetOn(page);
   const isAsked = useAsked() !== null;
   const isByHand = usePlayer(isByHandNow);
   const alone = usePartsWithoutStage();
-  const isWanted = useIsViewWanted();
+  const isWanted = useIsViewOpen(isSheet);
   const isFull = useIsViewFull();
   const ofRun = useRunParts(isSheet);
   const crashPoints = useOpenCrashPoints();

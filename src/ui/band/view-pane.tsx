@@ -5,7 +5,7 @@ import type { Box, ViewProps } from '../layout/box';
 import { units } from './units';
 import { views } from './views';
 
-interface ViewPaneProps extends ViewProps {
+export interface ViewPaneProps extends ViewProps {
   readonly view: ViewName;
   readonly time?: ((box: Box) => JSX.Element) | undefined;
 }

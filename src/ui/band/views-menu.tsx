@@ -8,16 +8,16 @@ import { Chevron } from '../controls/chevron';
 import { Menu } from '../controls/menu';
 import { useLayout } from '../layout/use-layout';
 import { Speed } from './speed';
+import { listedViews } from './views';
 
-/** The views that have no tab, and the controls for which a phone has no other room. */
-export function ViewsMenu({ names }: { readonly names: readonly ViewName[] }): JSX.Element {
+/** On a phone that is too low for the tabs: the views, and the controls for which it has no other room. */
+export function ViewsMenu(): JSX.Element {
   const t = useWords();
   const entry = usePlayer((state) => state.entry);
   const { handheld, parts } = useLayout();
   const isFull = useIsViewFull();
   const [anchor, setAnchor] = useState<Element | null>(null);
-  const hasTabs = handheld?.hasTabs !== false;
-  const name = t(hasTabs ? 'story.views.more' : 'story.views');
+  const name = t('story.views');
   const close = (): void => setAnchor(null);
   const choose = (view: ViewName | null): void => {
     if (view === null) setViewFull(false);
@@ -33,19 +33,18 @@ export function ViewsMenu({ names }: { readonly names: readonly ViewName[] }): J
       <button
         type="button"
         className="band-more"
-        aria-label={name}
         aria-haspopup="dialog"
         aria-expanded={anchor !== null}
         data-testid="more-views"
         onClick={({ currentTarget }) => setAnchor(currentTarget)}
       >
-        {hasTabs ? t('story.views.more.short') : name}
+        {name}
         <Chevron />
       </button>
       {anchor !== null && (
         <Menu name={name} anchor={anchor} close={close}>
           <section className="views-menu">
-            {names.map((view) => (
+            {listedViews(entry).map((view) => (
               <button
                 key={view}
                 type="button"
@@ -57,7 +56,7 @@ export function ViewsMenu({ names }: { readonly names: readonly ViewName[] }): J
                 {t(`story.view.${view}`)}
               </button>
             ))}
-            {parts.view && handheld?.shape === 'upright' && !(isFull && hasTabs) && (
+            {parts.view && handheld?.shape === 'upright' && (
               <button
                 type="button"
                 aria-pressed={isFull}
@@ -68,17 +67,15 @@ export function ViewsMenu({ names }: { readonly names: readonly ViewName[] }): J
                 {t('story.fillScreen')}
               </button>
             )}
-            {parts.view && !hasTabs && (
+            {parts.view && (
               <button type="button" data-testid="close-view" onClick={() => choose(null)}>
                 {t('story.views.close')}
               </button>
             )}
-            {!hasTabs && (
-              <div>
-                {t('story.speed')}
-                <Speed offersByHand />
-              </div>
-            )}
+            <div>
+              {t('story.speed')}
+              <Speed offersByHand />
+            </div>
           </section>
         </Menu>
       )}

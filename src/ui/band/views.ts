@@ -1,7 +1,7 @@
 import type { ComponentType } from 'react';
 import type { ProtocolEntry } from '../../engine/contract/entry';
 import { loadNetworkTexts } from '../../engine/i18n/load-network-texts';
-import { type ViewName, viewNames } from '../../engine/story/view-facts';
+import { type TabName, tabNames, type ViewName, viewFacts, viewNames } from '../../engine/story/view-facts';
 import type { PlayerState } from '../../state/player/contract';
 import { type LatePart, late } from '../late/late';
 import type { Box, QuotingProps, ViewProps } from '../layout/box';
@@ -111,6 +111,11 @@ export const views: Readonly<Record<ViewName, View>> = {
 export const offeredViews = (entry: ProtocolEntry): readonly ViewName[] =>
   viewNames.filter((name) => views[name].isOffered(entry));
 
-/** The chosen view, or Time if the protocol lacks it. */
-export const shownView = (entry: ProtocolEntry, chosen: ViewName): ViewName =>
-  views[chosen].isOffered(entry) ? chosen : 'time';
+export const viewsOfTab = (entry: ProtocolEntry, tab: TabName): readonly ViewName[] =>
+  offeredViews(entry)
+    .filter((name) => viewFacts[name].tab === tab)
+    .sort((a, b) => Number(viewFacts[b].leadsTab ?? 0) - Number(viewFacts[a].leadsTab ?? 0));
+
+/** For a menu: all offered views, tab after tab. */
+export const listedViews = (entry: ProtocolEntry): readonly ViewName[] =>
+  tabNames.flatMap((tab) => viewsOfTab(entry, tab));

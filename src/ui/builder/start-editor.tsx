@@ -83,7 +83,7 @@ export function StartEditor({ offers, answers }: StartEditorProps): JSX.Element 
     if (!scenario) return;
     drafts.discard();
     replaceRun(page, (player) => waitAtStart(player, scenario, read.opening));
-    if (read.seats.some(({ entries }) => entries.length > 0)) chooseView('logs', currentState(page).entry);
+    if (read.seats.some(({ entries }) => entries.length > 0)) chooseView('logs', currentState(page).entry, 'named');
   };
   const cancel = (): void => {
     drafts.discard();

@@ -9,18 +9,23 @@ interface TabsProps<Value> {
   /** The id of the element that shows the chosen tab. */
   readonly panelId?: string;
   readonly className?: string;
+  /** The tabs stand below each other, and Up and Down choose too. */
+  readonly isVertical?: boolean;
   say(value: Value): ReactNode;
   choose(value: NoInfer<Value>): void;
   /** More attributes for the button of one tab. */
   propsOf?(value: Value): ComponentProps<'button'> & { readonly 'data-testid'?: string };
 }
 
+const sidewaysKeys: Readonly<Record<string, string>> = { ArrowDown: 'ArrowRight', ArrowUp: 'ArrowLeft' };
+
 /** Tabs as in the ARIA practices: one tab stop, and the arrow keys choose. A row that is too long scrolls. */
 export function Tabs<Value extends string | number>(props: TabsProps<Value>): JSX.Element {
-  const { label, value, values, panelId, className = '', say, choose, propsOf } = props;
+  const { label, value, values, panelId, className = '', isVertical, say, choose, propsOf } = props;
   const index = value === null ? 0 : Math.max(0, values.indexOf(value));
   const move = (event: KeyboardEvent): void => {
-    const goal = indexAfterKey(event, { index, count: values.length });
+    const key = (isVertical && sidewaysKeys[event.key]) || event.key;
+    const goal = indexAfterKey({ ...event, key }, { index, count: values.length });
     const next = goal === null ? undefined : values[goal];
     if (goal === null || next === undefined) return;
     // Elsewhere on the page, these keys move through the run.
@@ -30,7 +35,13 @@ export function Tabs<Value extends string | number>(props: TabsProps<Value>): JS
     choose(next);
   };
   return (
-    <div className={`tabs ${className}`} role="tablist" aria-label={label} onKeyDown={move}>
+    <div
+      className={`tabs ${className}`}
+      role="tablist"
+      aria-label={label}
+      aria-orientation={isVertical ? 'vertical' : undefined}
+      onKeyDown={move}
+    >
       {values.map((each, position) => (
         <button
           key={each}

@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import { useWords } from '../../engine/i18n/use-words';
 import { presenting, usePresenting } from '../../state/page/talk/presenting';
 import { useNavigate, useOpenDialog, usePage } from '../../state/page/use-page';
+import { hasReplacedOwnAct } from '../../state/player/branches/branches';
 import { usePlayer } from '../../state/player/use-player';
 import { IsKeyInHeader, requestKey } from '../caption/header-key';
 import { runLinks } from './run-links';
@@ -65,11 +66,12 @@ function useBandTools(): readonly HeaderTool[] {
   const isWorkbench = usePage((state) => state.isWorkbench);
   const isPresenting = usePresenting(({ isOn }) => isOn);
   const count = usePlayer((state) => state.branches.length);
+  const hasBranches = usePlayer(hasReplacedOwnAct);
   const branches: HeaderTool = {
     id: 'story-branches',
     label: t('story.time.branches', { count }),
     act: () => open('branches'),
   };
   const askMe: HeaderTool = { id: 'ask-me', label: t('story.askMe'), act: () => navigate({ screen: 'quiz' }) };
-  return [...(count === 1 ? [] : [branches]), ...(isWorkbench || isPresenting ? [] : [askMe])];
+  return [...(hasBranches ? [branches] : []), ...(isWorkbench || isPresenting ? [] : [askMe])];
 }

@@ -18,7 +18,7 @@ export const pageSizes = {
 /** What the browser of an iPhone leaves the page. The first picture is rendered for it. */
 export const usualPhoneWindow = { width: 390, height: 664 } as const;
 
-/** What the browser of a usual 15-inch laptop leaves the page. Its buttons stand in one row, so it has a first picture of its own. */
+/** What the browser of a usual 15-inch laptop leaves the page. It starts without a view, so it has a first picture of its own. */
 export const lowLaptopWindow = { width: 1536, height: 730 } as const;
 
 export const bottomBarHeight = 48;

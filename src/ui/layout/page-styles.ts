@@ -2,7 +2,7 @@ import { bottomBarHeight, fixedShare, lowLaptopWindow, pageSizes, usualPhoneWind
 import { edgesOf } from './edges-of';
 import type { Kind } from './geometry';
 import { layoutOf, pageBox } from './layout-of';
-import { type Parts, stageParts } from './parts';
+import { type Parts, stageParts, type ViewPart } from './parts';
 import type { Viewport } from './window-shapes';
 
 export { expandMediaQueries } from './window-shapes';
@@ -28,14 +28,14 @@ const onPhone = layoutOf({
 });
 
 /** The size of a laptop's window in units, and the edges of Play in it. */
-function onLaptop(window: Viewport): object {
+function onLaptop(window: Viewport, view: ViewPart | null): object {
   const fit = Math.min(window.width / pageSizes.laptop.width, window.height / pageSizes.laptop.height);
   const unit = Math.max(fit, fixedShare + (1 - fixedShare) * fit);
   const [width, height] = [window.width / unit, window.height / unit];
   const layout = layoutOf({
     box: pageBox({ width, height, kind: 'laptop' }),
     kind: 'laptop',
-    parts: { ...playParts, client: true, view: { name: 'states' } },
+    parts: { ...playParts, client: true, view },
   });
   return { '--page-width': width, '--page-height': height, ...edgesOf(layout) };
 }
@@ -64,8 +64,8 @@ function ruleFor(kind: Kind): string {
  * inline styles. They also place what stands outside a frame, in a `.story` or with `data-edges`.
  */
 export const pageStyles: string = `${(['laptop', 'projector', 'phone', 'compact'] as const).map(ruleFor).join('\n')}
-.shell-wide .run-frame { ${declarations(onLaptop(pageSizes.laptop))} }
-.shell-low .run-frame { ${declarations(onLaptop(lowLaptopWindow))} }
+.shell-wide .run-frame { ${declarations(onLaptop(pageSizes.laptop, { name: 'states' }))} }
+.shell-low .run-frame { ${declarations(onLaptop(lowLaptopWindow, null))} }
 .shell .run-frame[data-shape] { ${declarations(edgesOf(onPhone))} }
 .embed .story[data-kind="phone"] { --u: min(100vw / ${pageSizes.phone.width}, max(1px, ${windowHeight} / ${pageSizes.phone.height})); }
 .story { --foot-room: 0; }

@@ -234,7 +234,7 @@ function Moment({ decision, subject, trace, checker }: MomentProps): JSX.Element
   const goThere = (): void => {
     const { where, navigate } = page.getState();
     // The marks of the decision are on the time line.
-    chooseView('time', player.getState().entry);
+    chooseView('time', player.getState().entry, 'named');
     navigate(playRoute, { origin: { ...decisionAsOrigin(where), point: decision.known } });
     const { says = '', because } = rows.find(({ kind }) => kind === 'act') ?? {};
     if (other !== null) stopWithNote(player, stepIndex(step - 1), t(said('still', { outcome: other.outcome })));

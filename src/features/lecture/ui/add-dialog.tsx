@@ -15,7 +15,7 @@ import { usePage } from '../../../state/page/use-page';
 import { isChanged, sharedSteps } from '../../../state/player/branches/branches';
 import type { PlayerState } from '../../../state/player/contract';
 import { toldRun } from '../../../state/player/story/told-run';
-import { useShownView } from '../../../ui/band/shown-view';
+import { isViewOpenOn, useShownView } from '../../../ui/band/shown-view';
 import { specAt } from '../../../ui/chart/chart-route';
 import { offersClient } from '../../../ui/client/offers-client';
 import { Button, Field, Select } from '../../../ui/controls';
@@ -75,7 +75,7 @@ function AddRun(): JSX.Element {
   const [[stretch, second]] = useState(() => runs.map(presentStretch) as [Stretch, Stretch?]);
   const stopWith = (headline: string): LectureStop => {
     // The crash points hide the view.
-    const picture = isPanelOpen && !second ? 'disks' : view;
+    const picture = (isPanelOpen || !isViewOpenOn(desk.main)) && !second ? 'disks' : view;
     const hasClient = !second && !runs[0]?.isWorkbench && offersClient(stretch.entry) && concernsClient(stretch);
     const moment: Moment = { stretch, picture, hasClient };
     const names = runs.map(({ title }) => title);

@@ -6,7 +6,7 @@ import type { AnyStateMachine } from '../../shared/machine/read-chart';
 
 const wide = `
   .     looking.gathering   leading.discovery    leading.synchronization    leading.broadcast
-  down  .                   following.discovery  following.synchronization  following.broadcast
+  down  looking.finalizing  following.discovery  following.synchronization  following.broadcast
   .     looking.finalizing  observing            observing                  observing
 `;
 const withObservers = `
@@ -50,7 +50,6 @@ const plan: Plan = {
     'looking > observing': 'findsLeader',
     'leading > looking': 'stepsDown',
     'following > looking': 'losesLeader',
-    'observing > looking': 'losesLeader',
     'leading.discovery > leading.synchronization': 'epochAgreed',
     'leading.synchronization > leading.broadcast': 'majoritySynced',
     'following.discovery > following.synchronization': 'newEpoch',
@@ -60,14 +59,18 @@ const plan: Plan = {
   },
 };
 
-/** The diagram of these servers. It shows the phases of an observer only if there is one. */
+/** The diagram of these servers. Without an observer, OBSERVING is one low row: it has no phases, and its way back shows only when a server takes it. */
 export function serverDiagram(
   machine: AnyStateMachine,
   servers: Setup<ProtocolTypes>['processes'],
   { membersChange = false } = {},
 ): Diagram {
   const arranged: Plan = servers.some(({ kind }) => kind === 'observer')
-    ? { grids: [withObservers, upright], tones: { ...plan.tones, observing: 'era' } }
+    ? {
+        grids: [withObservers, upright],
+        tones: { ...plan.tones, observing: 'era' },
+        labels: { ...plan.labels, 'observing > looking': 'losesLeader' },
+      }
     : { grids: membersChange ? [wide, upright] : [wide, low, narrow, upright] };
   return diagramOf('server', machine, servers, { ...plan, ...arranged });
 }

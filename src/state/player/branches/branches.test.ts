@@ -3,7 +3,7 @@ import { instant, stepIndex } from '../../../engine/kernel/ids';
 import { vectorOf } from '../../../engine/kernel/vector';
 import type { AnyTrace } from '../../../engine/runs/any-trace';
 import type { Branch, Note } from '../../../engine/runs/made-run';
-import { noteFor } from './branches';
+import { hasReplacedOwnAct, noteFor } from './branches';
 import { fork } from './fork';
 
 /** The parts of a trace that branches read. */
@@ -80,5 +80,26 @@ describe('notes', () => {
     const forked = fork(at([main], 0, 4), traceOf(9, [5]), 'a');
     expect(state(forked.branches, 1, 4)).toBe(notes[1]);
     expect(state(forked.branches, 1, 6)).toBeNull();
+  });
+});
+
+describe('an act in the past replaces an act of the user', () => {
+  const branchOf = (id, acts, parent = null) => ({
+    id,
+    parent,
+    trace: { interventions: vectorOf(acts.map(([step, act = { type: 'crash' }]) => ({ step, act }))) },
+  });
+  const replaces = (...branches) => hasReplacedOwnAct({ branches, scriptEnd: 10 });
+  const earlyKill = branchOf(1, [[5]], { branch: 0, step: 4 });
+
+  it('if one came later, after the scenario or in a branch', () => {
+    expect(replaces(branchOf(0, [[8], [11]]), earlyKill)).toBe(true);
+    expect(replaces(branchOf(0, [[8]]), earlyKill, branchOf(2, [[4]], { branch: 1, step: 3 }))).toBe(true);
+  });
+
+  it('but not if only the scenario or the page would have acted', () => {
+    expect(replaces(branchOf(0, [[8]]), earlyKill)).toBe(false);
+    expect(replaces(branchOf(0, [[8]]), earlyKill, branchOf(2, [[5], [7]], { branch: 1, step: 6 }))).toBe(false);
+    expect(replaces(branchOf(0, [[12, { type: 'request', isAdded: true }]]), earlyKill)).toBe(false);
   });
 });

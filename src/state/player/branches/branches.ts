@@ -25,6 +25,20 @@ export function isChanged({ branches: [first], branch, scriptEnd }: Omit<Annotat
   return branch > 0 || (act !== undefined && scriptEnd >= 0 && act.step > scriptEnd);
 }
 
+/** Whether the user has gone back and acted before an act of their own. The rest of a scenario is none. */
+export const hasReplacedOwnAct = ({ branches, scriptEnd }: Pick<PlayerState, 'branches' | 'scriptEnd'>): boolean =>
+  branches.some(({ parent }) => {
+    const before = branches.find(({ id }) => id === parent?.branch);
+    if (parent === null || before === undefined) return false;
+    const common = Math.max(parent.step, sharedSteps({ branches, branch: before.id, scriptEnd }));
+    const { interventions } = before.trace;
+    for (let i = lowerBound(interventions, ({ step }) => step > common); i < interventions.length; i++) {
+      const act = at(interventions, i)?.act;
+      if (!(act?.type === 'request' && act.isAdded)) return true;
+    }
+    return false;
+  });
+
 /** The last step that a branch shares with the run of the scenario. */
 export function sharedSteps({ branches, branch, scriptEnd }: Omit<Annotated, 'notes' | 'step'>): StepIndex {
   const parentOf = (id: number): Branch['parent'] => branches.find((each) => each.id === id)?.parent ?? null;

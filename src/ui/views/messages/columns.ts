@@ -17,7 +17,8 @@ export function columnsIn(room: number, members: readonly LaneMembers[], cards: 
   const lanes = members.map((each) => ({ ...each, x: Math.round(room * shareOf(each)) })).sort((a, b) => a.x - b.x);
   const under: Columns = { width: even.width, lanes };
   const fits =
-    lanePitch(under) >= sizes.leastLanePitch && lanes.every(({ x }) => x + sizes.leastLanePitch / 2 <= even.width);
+    lanePitch(under) >= sizes.leastLanePitch &&
+    lanes.every(({ x }) => x >= sizes.leastLanePitch / 2 && x + sizes.leastLanePitch / 2 <= even.width);
   return fits ? under : even;
 }
 

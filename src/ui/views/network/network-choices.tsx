@@ -23,14 +23,7 @@ export function NetworkChoices({ entry, network, isEditable, isCramped, start }:
   const t = useWords();
   const chosen = presetOf(entry, network);
   const choice = (id: string, label: string, isChosen: boolean, next: () => Network): JSX.Element => (
-    <Button
-      key={id}
-      kind={isChosen ? 'primary' : 'plain'}
-      aria-pressed={isChosen}
-      disabled={!isEditable}
-      data-testid={id}
-      onClick={() => start(next())}
-    >
+    <Button key={id} aria-pressed={isChosen} disabled={!isEditable} data-testid={id} onClick={() => start(next())}>
       {label}
     </Button>
   );

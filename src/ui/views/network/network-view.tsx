@@ -33,7 +33,7 @@ export function NetworkView({ box, isEditable: isOnPlay = false }: ViewProps): J
   const [complaint, setComplaint] = useState<Complaint | null>(null);
 
   const sliders = slidersOf(cluster, shown);
-  const { room, textSize } = fitIn(
+  const { room, textSize, isLow } = fitIn(
     box,
     useLeastText(box),
     sliders.length + (cluster.entry.sizing?.times.diskSwitch ? 1 : 0),
@@ -53,6 +53,7 @@ export function NetworkView({ box, isEditable: isOnPlay = false }: ViewProps): J
       style={{ '--network-text': textSize } as CSSProperties}
       aria-busy={isOpening}
       data-room={room}
+      data-low={isLow || undefined}
       data-editable={isEditable || undefined}
       data-testid="network"
     >

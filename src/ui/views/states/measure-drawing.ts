@@ -21,6 +21,8 @@ export const loopReach = 28;
 /** What a vertical arrow takes beside its label. */
 export const laneWidth = 24;
 const leastState: Size = { width: 80, height: 46 };
+/** A state that no process is expected in has room for its name and small tokens. */
+const lowState = 30;
 /** A state of this width has several tokens beside its name. */
 const roomyState = 225;
 const shortestArrow = 26;
@@ -51,7 +53,7 @@ export function measureDrawing(drawing: Drawing, wording: Wording, limit: number
       Math.max(leastState.width, state.id === down ? 0 : seats, nameWidth(state.id)),
     );
     if (state.id !== down) reserve(columns[state.columns[0]], 'wish', roomyState);
-    widen(rows, state.rows, state.group !== null, leastState.height);
+    widen(rows, state.rows, state.group !== null, state.tone === 'faint' ? lowState : leastState.height);
   }
   for (const corridor of corridors) {
     const { along, first, lanes, arrows } = corridor;

@@ -1,15 +1,17 @@
 import type { JSX } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import { useOpenDialog } from '../../../state/page/use-page';
+import { hasReplacedOwnAct } from '../../../state/player/branches/branches';
 import { usePlayer } from '../../../state/player/use-player';
 import { Button } from '../../controls';
 
-/** After an act in the past, the old future stays in another branch. This opens the list of all branches. */
+/** Opens the list of all branches, once the user has replaced an act of their own. */
 export function BranchChip(): JSX.Element | null {
   const t = useWords();
   const count = usePlayer((state) => state.branches.length);
+  const isShown = usePlayer(hasReplacedOwnAct);
   const open = useOpenDialog();
-  if (count === 1) return null;
+  if (!isShown) return null;
   const label = t('story.time.branches', { count });
   return (
     <Button

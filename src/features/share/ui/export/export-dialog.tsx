@@ -1,13 +1,12 @@
 import { type JSX, useEffect, useMemo, useState } from 'react';
 import { useWords } from '../../../../engine/i18n/use-words';
 import { currentTrace } from '../../../../engine/runs/selectors';
-import type { ViewName } from '../../../../engine/story/view-facts';
 import { momentsIn } from '../../../../state/page/compare/lock-step';
 import { showsCrashPanel } from '../../../../state/page/crash-panel';
 import { usePage, usePageStore } from '../../../../state/page/use-page';
 import type { PlayerState } from '../../../../state/player/contract';
 import { usePlayerStore } from '../../../../state/player/use-player';
-import { useShownView } from '../../../../ui/band/shown-view';
+import { isViewOpenOn, useShownView } from '../../../../ui/band/shown-view';
 import { Button, Tabs } from '../../../../ui/controls';
 import { Dialog } from '../../../../ui/controls/dialog';
 import { shownTheme } from '../../../../ui/hooks/preferences';
@@ -26,7 +25,8 @@ export function ExportDialog({ ports }: { readonly ports: SharePorts }): JSX.Ele
   const t = useWords();
   const player = usePlayerStore();
   const shown = useShownView();
-  const view = showsCrashPanel(usePageStore()) ? 'crash-points' : shown;
+  const page = usePageStore();
+  const view = showsCrashPanel(page) ? 'crash-points' : isViewOpenOn(page) ? shown : 'none';
   const isAboutRule = usePage(({ where: { pair } }) => pair !== null && momentsIn(pair).length > 0);
   const [choice, choose] = useState<ExportChoice>('report');
   const [atFirst] = useState(() => settingsAtFirst(player.getState(), view));
@@ -62,7 +62,7 @@ export function ExportDialog({ ports }: { readonly ports: SharePorts }): JSX.Ele
   );
 }
 
-function settingsAtFirst(state: PlayerState, view: ViewName | 'crash-points'): Omit<ExportSettings, 'range'> {
+function settingsAtFirst(state: PlayerState, view: ExportSettings['view']): Omit<ExportSettings, 'range'> {
   return {
     firstAct: firstOwnAct(state),
     title: null,

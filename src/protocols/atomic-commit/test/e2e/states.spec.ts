@@ -1,4 +1,4 @@
-import { build, command, inWorkbench, openPage } from '../../../../../e2e/ensemble-page';
+import { build, command, inWorkbench, openPage, showView } from '../../../../../e2e/ensemble-page';
 import { expect, test } from '../../../../../e2e/test';
 
 test.use(inWorkbench);
@@ -8,7 +8,7 @@ test('States lights the last transition, selects by token, and says what leads o
   await build(page, { protocol: 'two-phase-commit' });
   await command(page, 'C transfer 10');
   await command(page, 'run until P2 receives COMMIT');
-  await page.getByTestId('view-states').click();
+  await showView(page, 'states');
   const diagram = page.locator('[data-diagram=participant]');
   await expect(diagram.locator('[data-arrow="prepared > committed"][data-lit=true]')).toHaveText('COMMIT');
   await diagram.getByRole('button', { name: 'P2: committed, not on disk yet' }).click();

@@ -13,7 +13,7 @@ export function ShowConsole(): null {
     // Of two runs, only the Workbench has room for a console.
     if (where.pair !== null && !isWorkbench) setWorkbench(true);
     navigate(playRoute, { isRedirect: true });
-    chooseView('znodes', currentState(page).entry);
+    chooseView('znodes', currentState(page).entry, 'named');
     isConsoleWanted.setState(true);
   }, [page]);
   return null;

@@ -1,0 +1,76 @@
+import { type JSX, useMemo } from 'react';
+import { useWords } from '../../engine/i18n/use-words';
+import { type ViewName, viewFacts } from '../../engine/story/view-facts';
+import { textWidth } from '../../engine/text/text-width';
+import { chooseView } from '../../state/page/chosen-view';
+import { usePlayer } from '../../state/player/use-player';
+import { Tabs } from '../controls';
+import type { Layout } from '../layout/layout-of';
+import { LayoutContext, useLayout } from '../layout/use-layout';
+import { FillButton, keepFocus } from '../views/fill-button';
+import { units } from './units';
+import { ViewPane, type ViewPaneProps } from './view-pane';
+import { viewsOfTab } from './views';
+
+interface OpenViewProps extends Pick<ViewPaneProps, 'view' | 'isEditable' | 'time'> {
+  readonly id: string;
+  readonly hasTabs: boolean;
+}
+
+/** In units: the height of the list on a phone, and the size of its text. */
+const [rowHeight, listText] = [40, 16.5];
+/** In ems: the room between the list and the view. */
+const listGap = 0.6;
+
+/** The open view, with the views of its tab listed at its left edge. A phone lists them above it. */
+export function OpenView({ id, hasTabs, ...pane }: OpenViewProps): JSX.Element {
+  const t = useWords();
+  const layout = useLayout();
+  const entry = usePlayer((state) => state.entry);
+  const say = (name: ViewName): string => t(`story.view.${name}`);
+  const names = viewsOfTab(entry, viewFacts[pane.view].tab);
+  const isRow = layout.kind === 'phone';
+  const hasList = hasTabs && layout.handheld?.hasTabs !== false && (isRow || names.length > 1);
+  const widest = Math.max(...names.map((name) => textWidth(say(name), 1, true)));
+  const textSize = layout.kind === 'projector' ? layout.fonts.row : listText;
+  const size = isRow ? rowHeight : Math.round((widest + listGap) * textSize);
+  const inner = useMemo(() => (hasList ? besideList(layout, size) : layout), [layout, hasList, size]);
+  return (
+    <div className="band-pane" data-view={pane.view}>
+      {hasList && (
+        <div className="view-list" style={{ fontSize: units(textSize), [isRow ? 'height' : 'width']: units(size) }}>
+          <Tabs
+            label={t(`story.tab.${viewFacts[pane.view].tab}`)}
+            value={pane.view}
+            values={names}
+            panelId={id}
+            isVertical={!isRow}
+            say={say}
+            choose={(name) => chooseView(name, entry)}
+            propsOf={(name) => ({
+              'aria-keyshortcuts': viewFacts[name].key,
+              'data-testid': `view-${name}`,
+              onMouseDown: keepFocus,
+            })}
+          />
+          {isRow && <FillButton />}
+        </div>
+      )}
+      <div id={id} role="tabpanel" aria-label={say(pane.view)}>
+        <LayoutContext value={inner}>
+          <ViewPane {...pane} box={inner.boxes.view} />
+        </LayoutContext>
+      </div>
+    </div>
+  );
+}
+
+/** The layout whose view has left a list of this size its room. */
+function besideList(layout: Layout, size: number): Layout {
+  const { left, top, width, height } = layout.boxes.view;
+  const view =
+    layout.kind === 'phone'
+      ? { left, top: top + size, width, height: height - size }
+      : { left: left + size, top, width: width - size, height };
+  return { ...layout, boxes: { ...layout.boxes, view } };
+}
