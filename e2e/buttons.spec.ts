@@ -14,14 +14,19 @@ test('the user kills, writes, splits and restores on a laptop, a phone and a pro
   await toEnd(page);
   await expect(page.getByTestId('next-question')).toHaveCount(0);
   await expect(kill).toHaveClass(/primary/);
-  await split.focus();
-  await page.keyboard.press('Tab');
-  await expect(restore).toBeDisabled();
-  await expect(reason).toHaveText('Nothing is dead, paused or cut off.');
+  await expect(restore.or(page.getByTestId('undo-choice'))).toHaveCount(0);
+  const places = () => Promise.all([split, kill].map((button) => button.boundingBox()));
+  const before = await places();
 
   await kill.click();
+  await split.focus();
+  await page.keyboard.press('Tab');
+  await expect(kill).toBeDisabled();
+  await expect(reason).toContainText('There is no leader now.');
   await toEnd(page);
-  await expect(write).toHaveClass(/primary/);
+  await expect(page.locator('main .button.primary')).toHaveCount(0);
+  await expect(page.getByTestId('act-start-over')).toBeVisible();
+  expect(await places()).toEqual(before);
   await write.click();
   await toEnd(page);
   await expect(page.getByTestId('claim')).toContainText('2.1');
@@ -62,7 +67,7 @@ test('the user kills, writes, splits and restores on a laptop, a phone and a pro
   const phone = await newDevice(browser, upright);
   await openPage(phone);
   await showView(phone, 'logs');
-  const [first, last] = [phone.getByTestId('act-kill'), phone.getByTestId('act-restore')];
+  const [first, last] = [phone.getByTestId('act-kill'), phone.getByTestId('act-write')];
   for (const button of [first, last]) await expect(button).toBeInViewport({ ratio: 1 });
   expect((await last.boundingBox())?.y).toBe((await first.boundingBox())?.y);
   await phone.getByTestId('act-split').tap();

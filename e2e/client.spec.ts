@@ -14,7 +14,7 @@ test('a write travels the client’s wire, and its receipt goes into a talk and 
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await toEnd(page);
   await expect(trip).toHaveCount(0);
-  await expect(client.getByRole('img')).toHaveAccessibleName('Client. create /hello: OK. create /a: OK');
+  await expect(client.getByRole('img')).toHaveAccessibleName('Client. create /a: OK');
 
   await pressInHeader(page, 'present');
   await expect(receipts).toHaveText(['create /aOK']);

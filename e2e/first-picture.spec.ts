@@ -40,7 +40,7 @@ test('in a low window, the first picture has its cards above the buttons, and no
   const buttons = visible(page).locator('.act-buttons');
   const card = await visible(page).locator('.card').last().boundingBox();
   expect(card && card.y + card.height).toBeLessThanOrEqual((await buttons.boundingBox())?.y ?? 0);
-  await expect(buttons).toHaveText(/Restore all$/);
+  await expect(buttons).toHaveText(/^SplitKill the leaderWhen$/);
 });
 
 test('the first picture has no usable buttons, and screen readers skip it', async ({ page }) => {

@@ -9,9 +9,7 @@ const faultsOn = (page: Page): Promise<string[]> =>
     const isHidden = (part: Element) => {
       const { left, top, right, bottom } = part.getBoundingClientRect();
       const isInside = left >= 0 && top >= 0 && right <= innerWidth && bottom <= innerHeight;
-      // A transparent button lies on a headline without a reason.
-      const layers = document.elementsFromPoint((left + right) / 2, (top + bottom) / 2);
-      return !isInside || !part.contains(layers.find((each) => !each.matches('.reason-toggle')) ?? null);
+      return !isInside || !part.contains(document.elementFromPoint((left + right) / 2, (top + bottom) / 2));
     };
     const { scrollWidth, scrollHeight } = document.documentElement;
     const named = (fault: string, parts: Element[]) =>
@@ -33,7 +31,7 @@ const faultsOn = (page: Page): Promise<string[]> =>
       ),
       ...named(
         'small control',
-        all('.act-buttons button, .client button, .band-bar :is(button, select), .story-undo').filter(
+        all('.act-buttons button, .client button, .band-bar :is(button, select), .story-history button').filter(
           ({ offsetWidth, offsetHeight }) => Math.min(offsetWidth, offsetHeight) < 40,
         ),
       ),
@@ -100,10 +98,6 @@ for (const [name, phone] of Object.entries({ upright, sideways }))
       for (const part of [page.getByRole('tabpanel', { name: 'Time' }), claim(page)])
         await expect(part).toBeInViewport({ ratio: 0.98 });
       await expect(stage(page)).toHaveCount(name === 'upright' ? 1 : 0);
-      if (name === 'upright') {
-        await expect(page.getByTestId('reason')).toBeHidden();
-        await tapInSight(page.getByTestId('reason-toggle'));
-      }
       await expect(page.getByTestId('reason')).toBeInViewport({ ratio: 0.98 });
       await tapInSight(page.getByTestId('tab-messages'));
       await tapInSight(page.getByTestId('undo-choice'));

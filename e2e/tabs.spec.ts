@@ -104,9 +104,9 @@ for (const [name, device] of Object.entries({ upright, sideways }))
       await openPage(page);
       await tapInSight(page.getByTestId('act-kill'));
       await toEnd(page);
-      await expect(page.getByTestId('next-in-lesson')).not.toHaveText('Lesson 1');
+      await expect(page.getByTestId('next-in-lesson')).toHaveText('Lesson: Electing a leader');
       const middles = await page
-        .locator(':is(.band :is(button, select), .story-undo):visible')
+        .locator(':is(.band :is(button, select), .story-history button):visible')
         .evaluateAll((all) => all.map((each) => each.getBoundingClientRect()).map(({ y, height }) => y + height / 2));
       expect(middles.filter((y, i) => middles.findIndex((other) => Math.abs(other - y) < 4) === i)).toHaveLength(2);
       await tapInSight(page.getByTestId('open-menu'));

@@ -87,7 +87,7 @@ export const scenes: Readonly<Record<string, Scene>> = {
       await page.keyboard.press('Enter');
     }
     // The cluster plays on until each client has renewed its session.
-    await page.getByText('Nothing changes until you act').waitFor();
+    await page.locator('.story-onward[data-over]').waitFor({ state: 'attached' });
   },
   async presenting(page) {
     await page.setViewportSize({ width: 1280, height: 720 });

@@ -66,17 +66,17 @@ it('restores all as one step for Undo', () => {
   expect(effectOf(getState(), 'restore')).toBe('heal; start S1; resume S2');
 });
 
-it.each(['servers: 3', 'protocol: raft'])('with %s, a new leader makes Write the main button', (setup) => {
+it.each(['servers: 3', 'protocol: raft'])('with %s, a new leader asks for no button', (setup) => {
   const { getState } = clusterOf(setup, 'crash leader; run leaderElected; run settled');
-  expect(mainButton(getState())).toBe('write');
+  expect(mainButton(getState())).toBeNull();
 });
 
 it.each([
   [twoPhase, '', 'write'],
   ['servers: 3', 'note "Your turn."', 'kill'],
   [twoPhase, 'crash C', 'restore'],
-  [paxos, 'crash A2', 'write'],
-  ['servers: 3', 'S1 create /a 1; run settled', 'write'],
+  [paxos, 'crash A2', null],
+  ['servers: 3', 'S1 create /a 1; run settled', null],
   ['servers: 3', 'crash S2; crash S3; run settled', 'restore'],
 ])('with %s, at rest after "%s", the main button is %s', (setup, commands, id) => {
   expect(mainButton(clusterOf(setup, commands).getState())).toBe(id);

@@ -21,8 +21,6 @@ export interface Buttons<P extends ProtocolTypes> {
   readonly requestFields: readonly { readonly label: Sentence; readonly word: number }[];
   /** How long the others wait for a leader at most, if a slow disk can keep it silent. */
   longestWait?(world: World<P>): Duration;
-  /** Whether a new leader has not got a write yet. Only that shows that the cluster works again. */
-  awaitsFirstWrite?(world: World<P>): boolean;
   /** Whether a leader takes writes, and the other running servers are a quorum without it. */
   canSpareLeader?(world: World<P>): boolean;
 }

@@ -29,7 +29,7 @@ const sequelOf = (state: PlayerState): WhatIf | null => (isAtLastScene(state) ? 
 export const speakersQuestion = (state: PlayerState, isPair: boolean): Claim['next'] =>
   (isPair ? null : suggestion(state)) ?? nextQuestion(state);
 
-/** The button that is the usual next step. While the run has acts of its own to come, only an invitation names one. */
+/** The button that the headline asks for. While the run has acts of its own to come, only an invitation names one. */
 export const mainButton = oncePer((state: PlayerState): ButtonId | null => {
   const present = state.life ?? state;
   const isEnabled = (wanted: ButtonId): boolean =>
@@ -40,18 +40,16 @@ export const mainButton = oncePer((state: PlayerState): ButtonId | null => {
   if (sequel !== null) return repeatedButton(sequel, state) ?? 'restore';
   // The first request of a tab is still on its way, so Write would only light up for a moment.
   if (state.isTabRun && present.step < state.scriptEnd && !isChanged(state)) return null;
-  const status = clusterStatus(state);
+  if (clusterStatus(state) === null) return null;
+  // The page leaves out a question that a button answers, and fills that button.
+  const asked = repeatedButton(nextQuestion(state), state);
   // A scenario that ends with a note hands over to the user, and its last question says how.
-  const handsOver = status !== null && state.notes.at(-1)?.step === state.scriptEnd && !isChanged(state);
-  if (handsOver && repeatedButton(nextQuestion(state), state) === 'kill') return 'kill';
-  if (isEnabled('write')) {
-    const isFirst = state.entry.story.buttons?.awaitsFirstWrite?.(worldAtPlayhead(present));
-    if (isFirst || (status === 'idle' && !needsRepair(state))) return 'write';
-  }
-  return status !== null && isEnabled('restore') && (status === 'idle' || needsRepair(state)) ? 'restore' : null;
+  const handsOver = state.notes.at(-1)?.step === state.scriptEnd && !isChanged(state);
+  if (asked === 'write' || (asked === 'kill' && handsOver)) return asked;
+  return isEnabled('restore') && (!isEnabled('write') || needsRepair(state)) ? 'restore' : null;
 });
 
-/** Whether the story has ended without a leader, with a wait, or with a question about a repair. Another request would not help then. */
+/** Whether the story has ended without a leader, with a wait, or with a question about a repair. */
 function needsRepair(state: PlayerState): boolean {
   const { buttons, offer } = state.entry.story;
   const world = worldAtPlayhead(state);

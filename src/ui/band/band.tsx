@@ -1,5 +1,5 @@
 import { type JSX, type ReactNode, useId } from 'react';
-import { useHasUndo } from '../caption/undo-button';
+import { useHasUndo } from '../caption/history-buttons';
 import type { Box, ViewProps } from '../layout/box';
 import { useLayout } from '../layout/use-layout';
 import { FillButton } from '../views/fill-button';
@@ -23,7 +23,7 @@ export interface BandProps extends Pick<ViewProps, 'isEditable'> {
 /** Below the stage: the controls, the chapters as a slider, and one view. */
 export function Band({ buttons, notice, hasTabs = true, isEditable, time }: BandProps): JSX.Element {
   const id = useId();
-  const { kind, width, parts, handheld } = useLayout();
+  const { kind, width, parts, handheld, history } = useLayout();
   const view = parts.view?.name ?? null;
   const mostChapters =
     handheld !== null && handheld.shape !== 'tablet'
@@ -36,7 +36,7 @@ export function Band({ buttons, notice, hasTabs = true, isEditable, time }: Band
   const hasUndo = useHasUndo();
   return (
     <div className={`band is-${kind}`} data-testid="band">
-      <div className="band-bar" data-undo={hasUndo || undefined}>
+      <div className="band-bar" data-undo={(hasUndo && history === 'slider') || undefined}>
         {buttons}
         <ChapterSlider most={mostChapters} />
         {hasTabs && <ViewTabs view={view} paneId={id} />}

@@ -1,9 +1,5 @@
 import { useShallow } from 'zustand/react/shallow';
-import type { ProtocolEntry } from '../../engine/contract/entry';
 import { useWords } from '../../engine/i18n/use-words';
-import { oncePer } from '../../engine/kernel/once-per';
-import type { AnyWorld } from '../../engine/runs/any-trace';
-import { worldAtPlayhead } from '../../engine/runs/selectors';
 import { rulesOffText } from '../../engine/story/rules-off';
 import { factsOfView } from '../../engine/story/view-facts';
 import { useIsCrashPanelOpen } from '../../state/page/crash-panel';
@@ -12,7 +8,6 @@ import { usePresenting } from '../../state/page/talk/presenting';
 import { isByHandNow } from '../../state/player/run/by-hand';
 import { usePlayer } from '../../state/player/use-player';
 import { useAsked } from '../caption/asking';
-import { isCrowded } from '../caption/quorum-row';
 import { useSummaryWidth } from '../caption/run-end';
 import { offersClient } from '../client/offers-client';
 import type { PageMeasures } from '../layout/measures';
@@ -25,14 +20,14 @@ import { views } from './views';
  * The parts of a whole run with the view that the user has chosen. With `isSheet`, as on a phone, a view can take the room of the stage.
  * Without tabs, only the main view of a protocol is left.
  */
-export function useRunParts(isSheet: boolean, hasTabs = true): Parts {
+export function useRunParts(isSheet: boolean, hasTabs = true, hasCorner = false): Parts {
   const shown = useShownView();
   const isClosed = !useIsViewOpen(false);
   const { mainView = null } = usePlayer(({ entry }) => entry);
   const name = !hasTabs ? mainView : isClosed ? null : shown;
   const leastHeight = usePlayer(useShallow((state) => (name === null ? undefined : views[name].leastHeight?.(state))));
   const view = name === null ? null : { name, leastHeight };
-  const summary = useSummaryWidth();
+  const summary = useSummaryWidth(!hasCorner);
   const full = useFullParts();
   const alone = usePartsWithoutStage();
   const isPresenting = usePresenting((now) => now.isOn);
@@ -52,14 +47,13 @@ export function usePlayParts(page: PageMeasures): Parts {
   const alone = usePartsWithoutStage();
   const isWanted = useIsViewOpen(isSheet);
   const isFull = useIsViewFull();
-  const ofRun = useRunParts(isSheet);
+  const ofRun = useRunParts(isSheet, true, page.kind !== 'projector');
   const crashPoints = useOpenCrashPoints();
   const isLaptop = page.kind === 'laptop';
   // Only a laptop has room for both an answer and the client.
   const client = usePlayer(({ entry, isWorkbench }) => offersClient(entry) && !isWorkbench) && (isLaptop || !isAsked);
-  const hasLargeTally = usePlayer((state) => isLaptop && isTallyLarge(state.entry.story)(worldAtPlayhead(state)));
   const hasRead = usePlayer(({ entry }) => entry.story.buttons?.read !== undefined);
-  const ofPlay: Parts = { shortcuts: true, controls: 'buttons', isAsked, isByHand, hasLargeTally, hasRead };
+  const ofPlay: Parts = { shortcuts: true, controls: 'buttons', isAsked, isByHand, hasRead };
   // An answer needs the room of the texts, and points at the stage.
   if (crashPoints !== undefined && !isFull && !(isSheet && isAsked))
     return { ...stageParts, ...ofPlay, summary: ofRun.summary, client, crashPoints, view: null };
@@ -71,10 +65,6 @@ export function usePlayParts(page: PageMeasures): Parts {
   if (page.isSideways) return { ...open, ...alone, messages: false, cards: undefined, isViewTheStage: true };
   return isByHand ? open : { ...open, ...alone, messages: false };
 }
-
-const isTallyLarge = oncePer((story: ProtocolEntry['story']) =>
-  oncePer((world: AnyWorld): boolean => story.tallies(world).some(isCrowded)),
-);
 
 /** For a table that loads on demand. */
 const usualPointCount = 4;

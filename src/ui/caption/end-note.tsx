@@ -1,20 +1,22 @@
 import type { JSX } from 'react';
 import { useWords } from '../../engine/i18n/use-words';
 import { mostUnattendedSteps } from '../../state/player/live/life';
-import { clusterStatus, endNote, isPausedAtAlarm } from '../../state/player/playback/cluster-status';
+import { clusterStatus, endNote, isPausedAtAlarm, isSteady } from '../../state/player/playback/cluster-status';
 import { usePlayer } from '../../state/player/use-player';
 
 interface EndNoteProps {
   readonly isOver: boolean;
+  /** Whether an idle cluster needs no words, because the screen has the buttons for acts. */
+  readonly hidesIdle: boolean;
   /** It can be empty. */
   readonly tallyNote: string;
 }
 
-/** The one message below the cards: why time rushes or stands still, else the note of the tally, else that nothing more will happen. */
-export function EndNote({ isOver, tallyNote }: EndNoteProps): JSX.Element | null {
+/** The one message beside the tally: why time rushes or stands still, else the note of the tally, else that nothing more will happen. */
+export function EndNote({ isOver, hidesIdle, tallyNote }: EndNoteProps): JSX.Element | null {
   const t = useWords();
   const clockNote = useClockNote();
-  const note = usePlayer(endNote);
+  const note = usePlayer((state) => (hidesIdle && isSteady(state) ? null : endNote(state)));
   const isHalted = usePlayer((state) => clusterStatus(state) === 'paused' || clusterStatus(state) === 'full');
   const pauseNote = usePlayer(isPausedAtAlarm) ? t('story.cluster.paused') : null;
   const end = isOver && note !== null ? t(note) : '';

@@ -63,13 +63,15 @@ export const readAt = <T,>({ now, before, sinceMs }: Shown<T>, clickedMs: number
 interface RowButtonProps {
   readonly text: string;
   readonly name: string;
+  /** A quiet link has one line, and its end gives way. */
+  readonly isQuiet?: boolean;
   readonly onClick: (event: MouseEvent) => void;
 }
 
 /** A link that leads on from the sentences. */
-export const RowButton = ({ text, name, onClick }: RowButtonProps): JSX.Element => (
+export const RowButton = ({ text, name, isQuiet, onClick }: RowButtonProps): JSX.Element => (
   <button type="button" className="story-next" data-testid={name} onClick={onClick}>
-    {text}
+    {isQuiet ? <span>{text}</span> : text}
     <Chevron />
   </button>
 );

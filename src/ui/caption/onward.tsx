@@ -8,8 +8,8 @@ import { canUndo } from '../../state/player/acts/history';
 import { isUsersTurn } from '../../state/player/run/by-hand';
 import { usePlayer } from '../../state/player/use-player';
 import { useLayout } from '../layout/use-layout';
+import { useHasUndo } from './history-buttons';
 import { NextQuestion } from './next-question';
-import { useHasUndo } from './undo-button';
 
 /** What the page offers at the end of a run. An exercise, a talk and an embedded run offer nothing. */
 export const AfterRunContext = createContext<ComponentType | null>(null);

@@ -21,16 +21,19 @@ interface QuorumRowProps {
   readonly reason: string;
   /** The rest of an answer. The row shows all of it. */
   readonly answer?: string;
+  /** Whether it stands beside or below the headline. While the run plays, a tally then has that place alone. */
+  readonly isCorner?: boolean;
 }
 
-/** The line below the cards: who counts already, one message, and the key. */
+/** Who counts already, one message, the key, and the links. */
 export function QuorumRow(props: QuorumRowProps): JSX.Element {
-  const { tally, more = 0, next, isOver = false, reason, answer = '' } = props;
+  const { tally, more = 0, next, isOver = false, reason, answer = '', isCorner = false } = props;
   const t = useWords();
   const world = usePlayer(worldAtPlayhead);
   const note = useQuorumNote(tally, world);
+  const isCounting = usePlayer(({ isPlaying }) => isPlaying) && isCorner && tally !== null;
   return (
-    <div className="story-row">
+    <div className={isCorner ? 'story-row story-corner' : 'story-row'}>
       <div className="story-count">
         {tally === null ? null : (
           <section className="story-tally" data-crowded={isCrowded(tally) || undefined} data-testid="tally">
@@ -47,14 +50,14 @@ export function QuorumRow(props: QuorumRowProps): JSX.Element {
         )}
         {answer === '' ? (
           <div className="story-note">
-            <EndNote isOver={isOver} tallyNote={note === reason ? '' : note} />
+            <EndNote isOver={isOver} hidesIdle={isCorner} tallyNote={note === reason ? '' : note} />
           </div>
         ) : (
           <p className="story-answer">{answer}</p>
         )}
         {answer === '' && <KeyButton />}
       </div>
-      {next}
+      {!isCounting && next}
     </div>
   );
 }
@@ -62,5 +65,5 @@ export function QuorumRow(props: QuorumRowProps): JSX.Element {
 /** Up to this many places, several quorums leave room for a note in one line. */
 const mostInLine = 6;
 
-export const isCrowded = ({ quorums }: Tally): boolean =>
+const isCrowded = ({ quorums }: Tally): boolean =>
   quorums.length > 1 && quorums.reduce((sum, { need }) => sum + need, 0) > mostInLine;

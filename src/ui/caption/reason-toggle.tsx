@@ -3,10 +3,9 @@ import { useWords } from '../../engine/i18n/use-words';
 import { Chevron } from '../controls/chevron';
 
 /** Lies over a headline whose reason has no room. A tap shows the reason and the suggestions, above the parts that follow. */
-export function ReasonToggle({ opensUnasked }: { readonly opensUnasked: boolean }): JSX.Element {
+export function ReasonToggle(): JSX.Element {
   const t = useWords();
-  const [chosen, setOpen] = useState<boolean | null>(null);
-  const isOpen = chosen ?? opensUnasked;
+  const [isOpen, setOpen] = useState(false);
   return (
     <button
       type="button"

@@ -24,10 +24,10 @@ export function useSummary(): string {
 /** Lines break between words, so they are not quite full. */
 const slack = 1.04;
 
-/** The room for the summary and its links, in ems. Undefined while the page shows none. */
-export function useSummaryWidth(): number | undefined {
+/** The room for the summary in ems, with its links unless a corner has those. Undefined while the page shows none. */
+export function useSummaryWidth(hasLinks: boolean): number | undefined {
   const summary = useSummary();
-  const links = useOnwardWidth(summary !== '', true);
+  const links = useOnwardWidth(summary !== '' && hasLinks, true);
   const isAsked = useAsked() !== null;
   return summary === '' || isAsked ? undefined : Math.ceil(slack * textWidth(summary, 1) + links);
 }

@@ -19,6 +19,7 @@ import { Caption } from './caption';
 import { useClockNote } from './end-note';
 import { useKeyRequests } from './header-key';
 import { type Help, HelpBox, HelpContext } from './help';
+import { useHasUndo } from './history-buttons';
 import { Onward, useOnwardWidth } from './onward';
 import { useRunHeading } from './protocol-name';
 import { QuorumRow } from './quorum-row';
@@ -26,9 +27,9 @@ import { ReasonToggle } from './reason-toggle';
 import { RunEnd, useIsAtRest, useSummary } from './run-end';
 import { Says } from './says';
 import { SpokenClaim } from './spoken-claim';
-import { UndoButton, useHasUndo } from './undo-button';
 import { useTerms, useTermUses } from './use-terms';
 import './story-talk.css';
+import './corner.css';
 import './handheld-talk.css';
 
 const MarksKey = late(async () => (await import('./marks-key')).MarksKey);
@@ -45,7 +46,7 @@ export interface StoryTalkProps {
   readonly viewKey?: JSX.Element | undefined;
 }
 
-/** The three places for text: the claim, its reason, and one line below the cards. */
+/** The three places for text: the claim, its reason, and the tally with the links. In Play that is the corner, and elsewhere a line below the cards. */
 export function StoryTalk(props: StoryTalkProps): JSX.Element | null {
   const scene = useScene();
   return scene && <SceneTalk {...props} scene={scene} />;
@@ -60,7 +61,7 @@ function SceneTalk({
 }: StoryTalkProps & { readonly scene: Scene }): JSX.Element {
   const t = useWords();
   const asked = useAsked();
-  const { kind, boxes, handheld } = useLayout();
+  const { kind, boxes, handheld, history } = useLayout();
   const world = usePlayer(worldAtPlayhead);
   const { getState } = usePlayerStore();
   const { tally, more } = useMemo(
@@ -74,7 +75,7 @@ function SceneTalk({
   const runId = usePlayer(({ scenario }) => scenario.id);
   // biome-ignore lint/correctness/useExhaustiveDependencies: another run has other terms
   useEffect(() => () => show(null), [runId]);
-  const hasUndo = useHasUndo() && asked === null;
+  const hasUndo = useHasUndo() && history === 'headline' && asked === null;
   const told = <Told headline={headline} tally={tally} more={more} terms={terms} />;
   return (
     <HelpContext value={useMemo(() => ({ help, show }), [help])}>
@@ -104,7 +105,6 @@ function SceneTalk({
           </HelpBox>
         )}
       </div>
-      {hasUndo && <UndoButton />}
     </HelpContext>
   );
 }
@@ -121,8 +121,9 @@ const undoWidth = 4.5;
 
 function Told({ headline, tally, more, terms }: ToldProps): JSX.Element {
   const measures = useStoryMeasures();
-  const { boxes, fonts, handheld } = useLayout();
+  const { boxes, fonts, handheld, corner, history } = useLayout();
   const hasQuorumLine = boxes.quorum.height > 0;
+  const hasCorner = corner > 0 || handheld !== null;
   // A compact stage is too narrow for anything beside the reason.
   const isWide = handheld !== null || (hasQuorumLine && measures.kind !== 'compact');
   const isOver = useIsAtRest();
@@ -134,36 +135,40 @@ function Told({ headline, tally, more, terms }: ToldProps): JSX.Element {
   const { claim, reason: because } = useInvitation(headline);
   const clockNote = useClockNote();
   const reason = hasQuorumLine ? because : (clockNote ?? because);
-  const saying = sayingBeside(claim, reason, measures, {
-    undo: useHasUndo() ? undoWidth * fonts.row : 0,
-    suggestion: useOnwardWidth(isWide && !isSummed, isOver) * fonts.row,
-  });
+  const saying = sayingBeside(
+    claim,
+    reason,
+    { ...measures, width: measures.width - corner },
+    {
+      undo: useHasUndo() && history === 'headline' ? undoWidth * fonts.row : 0,
+      suggestion: useOnwardWidth(isWide && !isSummed && !hasCorner, isOver) * fonts.row,
+    },
+  );
   // Without a reason, a phone cannot pass the end of a long claim on to it.
   const shown =
     isWide && isSummed && saying.claim !== claim ? { ...saying, claim, claimFit: 'double' as const } : saying;
   const uses = useTermUses(headline, shown, terms);
   const onward = <Onward isOver={isOver} />;
-  const end = isSummed && <RunEnd summary={summary}>{onward}</RunEnd>;
+  const end = isSummed && <RunEnd summary={summary}>{!hasCorner && onward}</RunEnd>;
   return (
     <>
       {isPair ? <Caption /> : measures.kind === 'projector' && <Caption heading={heading} />}
-      {handheld !== null && boxes.reason.height === 0 && (
-        <ReasonToggle opensUnasked={headline.claim.namesCause === true} />
-      )}
+      {handheld !== null && boxes.reason.height === 0 && <ReasonToggle />}
       <Says
         saying={shown}
         isBroken={headline.claim.tone === 'broken'}
         uses={uses}
-        suggestion={isWide && onward}
+        suggestion={isWide && !hasCorner && onward}
         summary={isWide && end}
       />
-      {hasQuorumLine && (
+      {(hasQuorumLine || hasCorner) && (
         <QuorumRow
-          tally={tally}
+          tally={hasQuorumLine ? tally : null}
           more={more}
-          next={!isWide && (end || onward)}
+          next={hasCorner ? onward : !isWide && (end || onward)}
           isOver={isOver && !isSummed}
           reason={reason}
+          isCorner={hasCorner}
         />
       )}
       <SpokenClaim text={claim} reason={summary || because} />

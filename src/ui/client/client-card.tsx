@@ -3,11 +3,11 @@ import type { Receipt } from '../../engine/contract/receipt';
 import type { Translate } from '../../engine/i18n/translator';
 import { useWords } from '../../engine/i18n/use-words';
 import type { Instant } from '../../engine/kernel/ids';
-import { heardText, tagOf } from '../../engine/story/receipts';
+import { heardText } from '../../engine/story/receipts';
 import { textWidth } from '../../engine/text/text-width';
-import { type ClientDesign, clientWidth } from '../layout/client-designs';
-import { answerText, type ClientFacts, type Note, noteOf } from './client-facts';
-import { placeReceipts, type Slot } from './place-receipts';
+import type { ClientDesign } from '../layout/client-designs';
+import { answerText, type ClientFacts, currentReceipts, type Note, noteOf } from './client-facts';
+import { placeReceipts, receiptGap, type Slot } from './place-receipts';
 import { HeardLine, Label, Slip, signWidth, Tag, tagWidth } from './receipt-marks';
 
 interface ClientCardProps {
@@ -19,82 +19,61 @@ interface ClientCardProps {
   readonly hasName: boolean;
 }
 
-/** Between the card and what stands beside it. */
-const gap = 8;
-/** Below the card, the outage ends before the first tag. */
-const [noteInset, noteWidth] = [11, 168];
+/** The room for the number of an outage, in ems. */
+const valueWidth = 3.7;
 
-/** The card has what the client knows. What is true stands outside it. */
+/** The receipts have what the client knows. What is true stands behind them. */
 export function ClientCard({ facts, design, width, now, hasName }: ClientCardProps): JSX.Element {
   const t = useWords();
-  const { card, font, beside, name } = design;
-  const { receipts, isInRow } = facts;
-  const slots = isInRow ? [] : placeReceipts(receipts, design, t);
-  const end = clientWidth(design, isInRow ? 0 : design.mostReceipts) - beside;
-  const note = noteOf(facts, isInRow ? receipts.length : slots.filter(({ receipt }) => receipt).length, now, t);
-  const newest = isInRow ? undefined : receipts.at(-1);
-  const [middle, below, quarter] = [card.top + card.height / 2, card.top + card.height + 3, card.height / 4];
-  const outside = { x: end + gap, room: width - end - gap, font };
-  const hasTag = newest !== undefined && tagOf(newest) !== null;
-  const firstTag = slots.find(({ receipt }) => receipt && tagOf(receipt))?.x ?? width;
-  const tagAt = (receipt: Receipt, slot: Slot): JSX.Element => {
-    const tag = { receipt, font, x: slot.x, width: slot.width, height: Math.min(26, 1.6 * font) };
-    if (beside === 0) return <Tag {...tag} y={below} points="up" />;
-    // Beside the card, only the last slot has a neighbour.
-    if (slot !== slots.at(-1)) return <Tag {...tag} y={card.top - 24} height={23} points="down" />;
-    const y = middle - tag.height / 2 - (note === null ? 0 : quarter);
-    return (
-      <Tag {...tag} x={outside.x} y={y} width={Math.min(outside.room, tagWidth(receipt, font, t))} points="left" />
-    );
-  };
+  const { line, font, name, write } = design;
+  const [gap, room] = [receiptGap * font, width - name - write];
+  const receipts = facts.isInRow ? [] : currentReceipts(facts.receipts);
+  const note = noteOf(facts, now, t);
+  const newest = receipts.at(-1);
+  const tag = newest ? tagWidth(newest, font, t) : 0;
+  const label = note === null ? 0 : textWidth(note.label, font) + (tag ? valueWidth * font : 1);
+  const slots = placeReceipts(receipts, { width: room, font, kept: (tag || label) && Math.max(tag, label) + gap }, t);
+  const last = slots.at(-1);
+  const end = (last ? last.x + last.width : 0) + gap;
+  // The outage stands below the tag if it has no room behind it.
+  const rise = tag && note && end + tag + gap + label > room ? line.height / 4 : 0;
+  const noteLeft = end + (tag && !rise ? tag + gap : 0);
+  const tagHeight = Math.min(26, 1.5 * font);
   return (
-    <>
-      {!isInRow && <rect y={card.top} width={end} height={card.height} rx={card.padding + 7} fill="var(--hair)" />}
-      {!isInRow && hasName && name > 0 && (
-        <Label
-          text={t('story.client')}
-          x={(card.padding + name) / 2}
-          y={middle}
-          font={font + 2}
-          room={name - 4}
-          textAnchor="middle"
-          isBold
-        />
-      )}
+    <g transform={`translate(${name + write} ${line.top + line.height / 2})`}>
+      {hasName && <Label text={t('story.client')} x={-name - write} y={0} font={font} room={name} isBold />}
       {slots.map((slot) => (
         <g key={slot.x}>
           <ReceiptSlot slot={slot} design={design} />
-          {slot.receipt && tagAt(slot.receipt, slot)}
+          <Tag
+            receipt={slot.receipt}
+            x={slot.x + slot.width + gap}
+            y={-tagHeight / 2 - (slot === last ? rise : 0)}
+            width={Math.min(tagWidth(slot.receipt, font, t), room - slot.x - slot.width - gap)}
+            height={tagHeight}
+            font={font}
+          />
         </g>
       ))}
-      {note === null ? null : beside === 0 && !isInRow ? (
-        <NoteLines
-          note={note}
-          x={Math.min(noteInset, firstTag - noteWidth)}
-          y={below + 13}
-          room={noteWidth - 4}
-          font={font}
-        />
-      ) : (
-        <NoteLines note={note} {...outside} y={hasTag ? middle + quarter + 2 : middle} canWrap={!hasTag} />
-      )}
-    </>
+      {note && <NoteLines note={note} x={noteLeft} y={rise} room={room - noteLeft} font={font} canWrap={!rise} />}
+    </g>
   );
 }
 
 function ReceiptSlot({ slot, design }: { readonly slot: Slot; readonly design: ClientDesign }): JSX.Element {
   const t = useWords();
-  const { x, width, receipt } = slot;
-  const { card, font } = design;
-  const frame = { x, y: card.top + card.padding, width, height: card.height - 2 * card.padding, rx: 7 };
-  if (receipt === null) return <rect {...frame} fill="var(--paper)" opacity="0.35" />;
-  const line = { x: x + 0.5 * font, room: width - 0.8 * font, font };
-  const [middle, half] = [card.top + card.height / 2, 0.23 * frame.height];
+  const { x, width, receipt, isStacked } = slot;
+  const { line, font } = design;
+  const [gap, name] = [receiptGap * font, t(receipt.name)];
+  const [height, half] = isStacked ? [line.height - 4, 0.58 * font] : [1.8 * font, 0];
+  const first = { x: x + gap, room: width - 2 * gap, font };
+  const indent = isStacked ? 0 : textWidth(name, font) + gap;
+  const second = { x: first.x + indent, room: first.room - indent, font };
   return (
     <g data-testid="receipt" data-heard={receipt.heard}>
-      <Slip receipt={receipt} {...frame} />
-      <Label {...line} text={t(receipt.name)} y={middle - half} fill="var(--ink-2)" />
-      <HeardLine {...line} heard={receipt.heard} text={fittingAnswer(receipt, line, t)} y={middle + half} />
+      <Slip receipt={receipt} x={x} y={-height / 2} width={width} height={height} rx="7" />
+      <Label {...first} text={name} y={-half} fill="var(--ink-2)" />
+      <HeardLine {...second} heard={receipt.heard} text={fittingAnswer(receipt, second, t)} y={half} />
     </g>
   );
 }
@@ -115,7 +94,7 @@ interface NoteLinesProps extends Readonly<Record<'x' | 'y' | 'room' | 'font', nu
 
 /** A number that counts must not move its label, so the label alone decides how many lines there are. */
 function NoteLines({ note: { label, value, isRed }, x, y, room, font, canWrap }: NoteLinesProps): JSX.Element {
-  const fits = textWidth(label, font) + 3.7 * font <= room;
+  const fits = textWidth(label, font) + valueWidth * font <= room;
   const isWrapped = canWrap && !fits;
   const size = fits || isWrapped ? font : font - 2;
   const [half, space] = [isWrapped ? 0.58 * font : 0, label.endsWith('：') ? -0.3 * size : 0.25 * size];

@@ -20,6 +20,9 @@ interface ClientDrawingProps {
   readonly hasChooser?: boolean;
 }
 
+/** Closer to the cards, the sign of a torn wire would touch them. */
+const leastTornWire = 14;
+
 /** The client and its wire at one instant, without anything to click. */
 export function ClientDrawing({
   facts,
@@ -33,9 +36,9 @@ export function ClientDrawing({
   const { receipts, server, lastServer, isInRow } = facts;
   const cards = row.boxes.map((card) => ({ ...card, x: card.x * rowZoom, width: card.width * rowZoom }));
   const foot = row.bottom * rowZoom;
-  const plug = box.left + 2.2 * design.font;
+  const plug = box.left + 1.5 * design.font;
   // On a projector, the last calls are higher than the room for a wire.
-  const drop = isInRow ? Math.max(0, design.font - design.card.top) : 0;
+  const drop = isInRow ? Math.max(0, design.font - design.line.top) : 0;
   const heard = receipts.at(-1)?.heard;
   const isOpen = heard === 'waiting' || (heard === 'noAnswer' && lastServer?.isDown === true);
   const wireTo = ({ id, isDown }: WireEnd, hasNewest: boolean): JSX.Element | null => {
@@ -44,12 +47,15 @@ export function ClientDrawing({
     const x = middleOf(card);
     return (
       <ClientWire
-        from={{ x: Math.abs(x - plug) < 2 * design.font ? x : plug, y: box.top + design.card.top }}
+        from={{
+          x: Math.abs(x - plug) < 1.5 * design.font ? x : plug,
+          y: box.top + design.line.top + 0.3 * design.font,
+        }}
         to={{ x, y: foot }}
         level={box.top + design.wire}
         isDown={isDown}
         hasNewest={hasNewest}
-        isTorn={design.beside === 0 && hasNewest && isDown && heard === 'noAnswer'}
+        isTorn={design.wire > leastTornWire && hasNewest && isDown && heard === 'noAnswer'}
       />
     );
   };
@@ -62,7 +68,13 @@ export function ClientDrawing({
       )}
       {server && wireTo(server, lastServer === null)}
       <g transform={`translate(${box.left} ${box.top + drop})`}>
-        <ClientCard facts={facts} design={design} width={box.width} now={now} hasName={!hasChooser} />
+        <ClientCard
+          facts={facts}
+          design={design}
+          width={box.width}
+          now={now}
+          hasName={!hasChooser && (!isInRow || design.write > 0)}
+        />
       </g>
       {isInRow && <LastCalls receipts={receipts} cards={cards} top={foot} design={design} />}
     </g>
@@ -92,8 +104,8 @@ function ClientWire({ from, to, level, isDown, hasNewest, isTorn }: ClientWirePr
         className={hasNewest ? 'client-wire' : undefined}
         d={`M${from.x} ${from.y}V${level + r}q0 ${-r} ${side * r} ${-r}H${to.x - side * r}q${side * r} 0 ${side * r} ${-r}V${to.y}`}
         fill="none"
-        stroke={isDown ? 'var(--ink-3)' : 'var(--ink)'}
-        strokeWidth={isDown ? 1.6 : 2.2}
+        stroke={isDown ? 'var(--ink-3)' : 'var(--ink-dim)'}
+        strokeWidth="1.6"
         strokeDasharray={isDown ? '4 5' : undefined}
       />
       {isTorn && distance > 60 && (

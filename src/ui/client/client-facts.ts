@@ -90,9 +90,18 @@ export interface Note {
   readonly isRed: boolean;
 }
 
-/** The outage. The alarm about a lost write replaces it, if that receipt is too old to be among the `shown` ones. */
-export function noteOf({ receipts, outage }: ClientFacts, shown: number, now: Instant, t: Translate): Note | null {
-  const lost = receipts.slice(0, receipts.length - shown).findLast(({ fate }) => fate?.type === 'lost');
+/** The newest receipt, those that wait, and those that have got an answer with a tag since the newest request. */
+export function currentReceipts(receipts: readonly Receipt[]): readonly Receipt[] {
+  const newest = receipts.at(-1);
+  return receipts.filter(
+    (each) =>
+      each === newest || each.heardAt === null || (tagOf(each) !== null && each.heardAt > (newest?.askedAt ?? 0)),
+  );
+}
+
+/** The outage. The alarm about a lost write replaces it, unless that receipt is the newest and has its own tag. */
+export function noteOf({ receipts, isInRow, outage }: ClientFacts, now: Instant, t: Translate): Note | null {
+  const lost = !isInRow && receipts.slice(0, -1).findLast(({ fate }) => fate?.type === 'lost');
   if (lost) return { label: t(lost.name), value: t('story.fate.lost'), isRed: true };
   if (outage === null) return null;
   const { label, value } = outageText(outage, now);

@@ -18,7 +18,7 @@ import { placesIn } from '../stage/places-in';
 import { IsAsking } from '../stage/ring';
 import { useRow } from '../stage/use-row';
 import { ClientDrawing } from './client-drawing';
-import { type ClientFacts, clientFacts, describeReceipt, noteOf } from './client-facts';
+import { type ClientFacts, clientFacts, currentReceipts, describeReceipt, noteOf } from './client-facts';
 import { ServerChooser } from './server-chooser';
 import { WireTraffic } from './wire-traffic';
 import './client.css';
@@ -51,8 +51,11 @@ export function Client({ design }: { readonly design: ClientDesign }): JSX.Eleme
   const now = useThrottledPlayer(({ playhead }) => instant(outage?.state === 'running' ? Math.floor(playhead) : 0));
   const isCalm = useReducedMotion();
   const lines = receipts.map((each) => `${isInRow ? `${nameIn(world, each.target)} ` : ''}${describeReceipt(each, t)}`);
-  const note = noteOf(facts, Math.min(1, receipts.length), now, t);
-  const told = [t('story.client'), ...(isInRow ? lines : lines.slice(-design.mostReceipts))];
+  const note = noteOf(facts, now, t);
+  const told = [
+    t('story.client'),
+    ...(isInRow ? lines : currentReceipts(receipts).map((each) => describeReceipt(each, t))),
+  ];
   // The calls of a recipe would drown the story.
   const isNews = !isInRow && receipts.at(-1)?.heard !== 'waiting';
   return (

@@ -30,7 +30,7 @@ export function LastCalls({ receipts, cards, top, design }: LastCallsProps): JSX
   return calls.map(({ receipt, name, heard, slip, tag }, i) => (
     <g key={receipt.target} transform={`translate(${lefts[i]} ${top + 2})`}>
       <g data-testid="receipt" data-heard={receipt.heard}>
-        <Slip receipt={receipt} width={slip} height={height} rx="6" stroke="var(--ink-3)" />
+        <Slip receipt={receipt} width={slip} height={height} rx="6" fill="var(--paper)" stroke="var(--ink-3)" />
         <Label text={name} x={0.4 * font} y={height / 2} font={font} fill="var(--ink-2)" />
         <HeardLine
           heard={receipt.heard}
@@ -41,7 +41,7 @@ export function LastCalls({ receipts, cards, top, design }: LastCallsProps): JSX
           room={slip}
         />
       </g>
-      <Tag receipt={receipt} x={slip + tagGap} y={0} width={tag} height={height} font={font} points="left" />
+      <Tag receipt={receipt} x={slip + tagGap} y={0} width={tag} height={height} font={font} />
     </g>
   ));
 }

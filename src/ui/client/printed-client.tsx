@@ -3,7 +3,7 @@ import type { ProtocolEntry } from '../../engine/contract/entry';
 import type { Instant } from '../../engine/kernel/ids';
 import type { AnyTrace } from '../../engine/runs/any-trace';
 import type { Telling } from '../../engine/story/telling';
-import { type ClientDesign, clientDesigns, clientWidth } from '../layout/client-designs';
+import { type ClientDesign, clientDesigns } from '../layout/client-designs';
 import { IsAsking } from '../stage/ring';
 import type { Row } from '../stage/row';
 import { ClientDrawing } from './client-drawing';
@@ -14,8 +14,8 @@ const design: ClientDesign = { ...clientDesigns.laptop, write: 0 };
 const zoom = 1.2;
 
 export const printedClientSize = {
-  width: zoom * clientWidth(design, design.mostReceipts),
-  height: Math.round(zoom * design.height) + 4,
+  width: zoom * 520,
+  height: Math.round(zoom * design.height) + 8,
 };
 
 interface PrintedClientProps {

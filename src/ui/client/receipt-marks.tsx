@@ -53,12 +53,12 @@ export const HeardLine = ({ heard, text, x, y, font, room }: HeardLineProps): JS
   </>
 );
 
-/** The paper of a receipt. Its edge is dashed while the client waits, and red if a confirmed write is gone. */
+/** The edge of a receipt is dashed while the client waits, and red if a confirmed write is gone. */
 export function Slip({ receipt, ...frame }: SVGProps<SVGRectElement> & { readonly receipt: Receipt }): JSX.Element {
   if (receipt.fate?.type === 'lost')
     return <rect {...frame} fill="var(--bad-soft)" stroke="var(--bad)" strokeWidth="2" />;
   const edge = receipt.heard === 'waiting' ? { stroke: 'var(--ink-2)', strokeDasharray: '4 3' } : {};
-  return <rect {...frame} {...edge} fill="var(--paper)" />;
+  return <rect fill="none" {...frame} {...edge} />;
 }
 
 const entryWidth = ({ entry }: Receipt, font: number): number =>
@@ -72,12 +72,10 @@ export function tagWidth(receipt: Receipt, font: number, t: Translate): number {
 
 interface TagProps extends Readonly<Record<'x' | 'y' | 'width' | 'height' | 'font', number>> {
   readonly receipt: Receipt;
-  /** Where its receipt is. */
-  readonly points: 'up' | 'down' | 'left';
 }
 
 /** What is true of a request. It names the entry in the logs too, if that fits. */
-export function Tag({ receipt, x, y, width, height, font, points }: TagProps): JSX.Element | null {
+export function Tag({ receipt, x, y, width, height, font }: TagProps): JSX.Element | null {
   const t = useWords();
   const tag = tagOf(receipt);
   if (tag === null) return null;
@@ -85,15 +83,10 @@ export function Tag({ receipt, x, y, width, height, font, points }: TagProps): J
   const [inset, chip] = [0.25 * font, entryWidth(receipt, font)];
   const taken = entry === null ? 0 : inset + chip;
   const edge = tag.isRed ? 'var(--bad)' : 'var(--ink)';
-  const tips = {
-    up: `M${width / 2} -6l7 6h-14z`,
-    down: `M${width / 2} ${height + 6}l7-6h-14z`,
-    left: `M-6 ${height / 2}l6 6v-12z`,
-  };
   const line = { y: height / 2, font, isBold: true };
   return (
     <g transform={`translate(${x} ${y})`} textAnchor="middle" data-testid="tag" data-fate={receipt.fate?.type}>
-      <path d={tips[points]} fill={edge} />
+      <path d={`M-6 ${height / 2}l6 6v-12z`} fill={edge} />
       <rect
         width={width}
         height={height}

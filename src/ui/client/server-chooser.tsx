@@ -6,12 +6,14 @@ import { wiredServer } from '../../state/player/acts/wired-server';
 import { usePlayer } from '../../state/player/use-player';
 import { Chevron } from '../controls/chevron';
 import { late } from '../late/late';
+import { useLayout } from '../layout/use-layout';
 
 const ServerMenu = late(async () => (await import('./server-menu')).ServerMenu);
 
 /** The name of the client, with the server of its next request. */
 export const ServerChooser = memo(function ServerChooser(): JSX.Element {
   const t = useWords();
+  const isPhone = useLayout().kind === 'phone';
   const [anchor, setAnchor] = useState<Element | null>(null);
   const name = usePlayer((state) => {
     const server = wiredServer(state);
@@ -30,7 +32,7 @@ export const ServerChooser = memo(function ServerChooser(): JSX.Element {
       >
         <b>{t('story.client')}</b>
         <span>
-          {name}
+          {name !== null && (isPhone ? name : t('story.client.on', { name }))}
           <Chevron />
         </span>
       </button>

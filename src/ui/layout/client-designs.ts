@@ -5,83 +5,58 @@ export interface ClientDesign {
   readonly height: number;
   /** Where its wire runs across. */
   readonly wire: number;
-  readonly card: { readonly top: number; readonly height: number; readonly padding: number };
-  /** Widths, each with its gap. Those of the name and of Write are 0 if it has none. */
+  /** The line with its name, its buttons and its receipts. */
+  readonly line: { readonly top: number; readonly height: number };
+  /** Widths, each with its gap. That of Write is 0 if it has none. The receipts get the rest of the box. */
   readonly name: number;
   readonly write: number;
-  /** What Read adds to the width of Write, and how much of that the room beside the card gives up. */
-  readonly read: { readonly width: number; readonly fromBeside: number };
-  readonly receipt: number;
-  /** The room for the tag and the outage. With 0, they stand below the card. */
-  readonly beside: number;
-  readonly mostReceipts: number;
+  /** What the name gains as a button that chooses the server, and what Read adds to Write. */
+  readonly read: { readonly name: number; readonly write: number };
   readonly font: number;
 }
 
-const laptop: ClientDesign = {
-  height: 124,
-  wire: 17,
-  card: { top: 34, height: 56, padding: 5 },
-  name: 76,
-  write: 98,
-  read: { width: 44, fromBeside: 0 },
-  receipt: 147,
-  beside: 0,
-  mostReceipts: 3,
-  font: 18,
-};
-
-export const clientDesigns: Readonly<Record<'laptop' | 'low' | 'projector' | 'phone', ClientDesign>> = {
-  laptop,
-  low: { ...laptop, height: 88, wire: 14, card: { ...laptop.card, top: 27 }, beside: 160, mostReceipts: 2 },
+export const clientDesigns: Readonly<Record<'laptop' | 'projector' | 'phone', ClientDesign>> = {
+  laptop: {
+    height: 88,
+    wire: 17,
+    line: { top: 30, height: 52 },
+    name: 64,
+    write: 104,
+    read: { name: 62, write: 46 },
+    font: 18,
+  },
   projector: {
     height: 78,
     wire: 8,
-    card: { top: 16, height: 59, padding: 3 },
-    name: 96,
+    line: { top: 16, height: 59 },
+    name: 84,
     write: 0,
-    read: { width: 0, fromBeside: 0 },
-    receipt: 184,
-    beside: 220,
-    mostReceipts: 1,
+    read: { name: 0, write: 0 },
     font: 24,
   },
   phone: {
     height: 66,
     wire: 13,
-    card: { top: 20, height: 46, padding: 3 },
-    name: 50,
-    write: 72,
-    read: { width: 24, fromBeside: 24 },
-    receipt: 106,
-    beside: 112,
-    mostReceipts: 1,
+    line: { top: 19, height: 44 },
+    name: 52,
+    write: 76,
+    read: { name: 0, write: 24 },
     font: 14,
   },
 };
 
 export const withRead = (design: ClientDesign): ClientDesign => ({
   ...design,
-  write: design.write + design.read.width,
-  beside: design.beside - design.read.fromBeside,
+  name: design.name + design.read.name,
+  write: design.write + design.read.write,
 });
 
-export const clientWidth = ({ card, name, write, receipt, beside }: ClientDesign, receipts: number): number =>
-  card.padding + name + write + receipts * receipt + beside;
-
-/** Older receipts give way, and then the name, unless it is the button that chooses the server. */
-export function fittedClient(design: ClientDesign, width: number, keepsName = false): ClientDesign {
-  const fitting = Math.floor((width - clientWidth(design, 0)) / design.receipt);
-  if (fitting < 1) return { ...design, name: keepsName ? design.name : 0, mostReceipts: 1 };
-  return { ...design, mostReceipts: Math.min(design.mostReceipts, fitting) };
-}
-
-const writeHeight = 40;
+const [writeHeight, writeGap] = [40, 4];
 
 /** Where Write stands in the box of a client. */
-export const writeBox = ({ card, name, write }: ClientDesign, { left, top }: Box): Box => ({
-  left: left + card.padding + name,
-  top: top + card.top + (card.height - writeHeight) / 2,
-  width: write - card.padding,
+export const writeBox = ({ line, name, write }: ClientDesign, { left, top }: Box): Box => ({
+  left: left + name,
+  top: top + line.top + (line.height - writeHeight) / 2,
+  width: write - writeGap,
   height: writeHeight,
 });

@@ -10,7 +10,9 @@ export interface Column {
 }
 
 const stage = ['messages', 'cards', 'client', 'verbs', 'mainView'] as const;
-const texts = ['caption', 'claim', 'reason', 'quorum', 'crashPoints', 'shortcuts'] as const;
+const talk = ['caption', 'claim', 'reason', 'quorum'] as const;
+const acts = ['crashPoints', 'shortcuts'] as const;
+const texts = [...talk, ...acts] as const;
 const view = ['padding', 'notice', 'view'] as const;
 
 /** The right column of a phone on its side: its share of the width, and the least that its controls need. */
@@ -29,9 +31,10 @@ export function columnsOf(kind: LayoutKind, parts: Parts, width: number): readon
   ];
 }
 
-/** A phone has its texts below the cards, and its controls under the thumb. */
+/** A phone has its controls under the thumb. In a narrow embed, the texts follow the cards. */
 function orderOf(kind: LayoutKind, { controls }: Parts): Column['order'] {
   // The time line reaches up behind a menu, so nothing can stand between them.
   if (controls === 'menu') return [...partNames.filter((name) => name !== 'notice'), 'notice', 'padding'];
-  return kind === 'phone' || kind === 'upright' ? [...stage, ...texts, ...view, 'controls'] : [...partNames, 'padding'];
+  if (kind === 'upright') return [...talk, ...stage, ...acts, ...view, 'controls'];
+  return kind === 'phone' ? [...stage, ...texts, ...view, 'controls'] : [...partNames, 'padding'];
 }

@@ -1,4 +1,4 @@
-import { clientDesigns, withRead } from './client-designs';
+import { withRead } from './client-designs';
 import { type Design, designs, type LayoutKind, pageSizes } from './designs';
 import { heightsOf, totalOf } from './heights-of';
 import type { Parts, RunBox } from './parts';
@@ -43,28 +43,27 @@ const [titleLine, lowTitleLine, questionLine] = [28, 20, 36];
 /** In a lower box, that line and the messages leave the view as much as they can. */
 const lowestWithGap = 748;
 
-function forPlay(usual: Design, box: RunBox, { isAsked, client }: Parts): Design {
-  const caption = isAsked ? questionLine : (box.height ?? 0) < lowestWithGap ? lowTitleLine : titleLine;
-  const design: Design = { ...usual, captionRise: 8, heights: { ...usual.heights, caption } };
-  if (!client) return design;
-  const form = isLow(box) ? 'low' : 'laptop';
+function forPlay(usual: Design, box: RunBox, { isAsked }: Parts): Design {
+  const isLow = (box.height ?? 0) < lowestWithGap;
+  const caption = isAsked ? questionLine : isLow ? lowTitleLine : titleLine;
+  const hasRoom = hasRoomForHistory(box);
   return {
-    ...design,
-    client: clientDesigns[form],
-    heights: { ...design.heights, quorum: clientDesigns[form].height },
-    messages: { ...design.messages, least: (box.height ?? 0) < lowestWithGap ? lowestMessages : design.messages.least },
-    shortcuts: { ...design.shortcuts, width: shortcutWidths[form] },
+    ...usual,
+    captionRise: 8,
+    heights: { ...usual.heights, caption, quorum: usual.client.height + (hasRoom ? 0 : history.height) },
+    messages: { ...usual.messages, least: isLow ? lowestMessages : usual.messages.least },
+    shortcuts: { ...usual.shortcuts, history: hasRoom ? history.width : 0 },
   };
 }
 
 /** The view of the lowest laptops keeps its height. */
 const lowestMessages = 70;
-/** Beside the client, the buttons stand in one row or in two. */
-const shortcutWidths = { low: 440, laptop: 290 };
+/** Undo and Start over stand before the other buttons. In a line narrower than `leastLine`, they stand below them. */
+const history = { width: 190, height: 30, leastLine: 1340 };
 
-/** Whether the quorum's line must be low. Such a line needs more width, so a narrow box rather gives up some of its messages. */
-const isLow = ({ width, height = 0 }: RunBox): boolean =>
-  Math.round(height) < (width < 1500 ? 784 : pageSizes.laptop.height - pageSizes.laptop.header);
+/** A tall box enlarges the run, which makes its line narrower. */
+const hasRoomForHistory = ({ width, height = 0 }: RunBox): boolean =>
+  width >= history.leastLine * Math.max(1, height / (pageSizes.laptop.height - pageSizes.laptop.header));
 
 /** The client needs a higher line than the tally, and the crash points more room than a view. */
 function forTalk(design: Design, { client, crashPoints }: Parts): Design {

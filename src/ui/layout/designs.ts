@@ -43,8 +43,8 @@ export interface Design {
   readonly heights: Readonly<Record<'caption' | 'claim' | 'reason' | 'verbs' | 'quorum' | 'view', number>>;
   readonly messages: Readonly<Record<'least' | 'usual' | 'most', number>>;
   readonly controls: Readonly<Record<'buttons' | 'slider' | 'menu', number>>;
-  /** Their width at the end of the quorum's line, or with `isOwnRow` below it. */
-  readonly shortcuts: { readonly width: number; readonly height: number; readonly isOwnRow: boolean };
+  /** Their width at the end of the quorum's line, or with `isOwnRow` below it. `history` is the room for Undo before them. */
+  readonly shortcuts: Readonly<Record<'width' | 'height' | 'history', number>> & { readonly isOwnRow: boolean };
   readonly client: ClientDesign;
   /** Between the view and the outer edge of the band. */
   readonly padding: number;
@@ -68,7 +68,7 @@ const laptop: Design = {
   heights: { caption: 0, claim: 48, reason: 34, verbs: 56, quorum: 70, view: 262 },
   messages: { least: 84, usual: 158, most: 300 },
   controls: { buttons: 56, slider: 66, menu: 32 },
-  shortcuts: { width: 560, height: 44, isOwnRow: false },
+  shortcuts: { width: 490, height: 44, history: 0, isOwnRow: false },
   client: clientDesigns.laptop,
   padding: 12,
   captionRise: 18,
@@ -90,7 +90,7 @@ const projector: Design = {
   heights: { caption: 38, claim: 52, reason: 36, verbs: 56, quorum: 66, view: 214 },
   messages: { least: 84, usual: 146, most: 300 },
   controls: { buttons: 46, slider: 46, menu: 38 },
-  shortcuts: { width: 680, height: 50, isOwnRow: false },
+  shortcuts: { width: 680, height: 50, history: 0, isOwnRow: false },
   client: clientDesigns.projector,
   padding: 4,
   captionRise: 8,
@@ -112,7 +112,7 @@ const phone: Design = {
   heights: { caption: 0, claim: 40, reason: 48, verbs: 0, quorum: 120, view: 145 },
   messages: { least: 54, usual: 90, most: 160 },
   controls: { buttons: 88, slider: 88, menu: 26 },
-  shortcuts: { width: Number.POSITIVE_INFINITY, height: 44, isOwnRow: true },
+  shortcuts: { width: Number.POSITIVE_INFINITY, height: 44, history: 0, isOwnRow: true },
   client: clientDesigns.phone,
   padding: 4,
   captionRise: 0,
@@ -123,7 +123,7 @@ const handheld: Design = {
   ...phone,
   margin: 8,
   stage: { ...phone.stage, gap: 3, isHandheld: true },
-  heights: { caption: 0, claim: 60, reason: 56, verbs: 0, quorum: 34, view: 240 },
+  heights: { caption: 0, claim: 52, reason: 46, verbs: 0, quorum: 32, view: 240 },
   messages: { least: 96, usual: 160, most: 300 },
   controls: { ...phone.controls, menu: 48 },
   shortcuts: { ...phone.shortcuts, height: 48 },
@@ -146,7 +146,7 @@ const compact: Design = {
   messages: { least: 76, usual: 116, most: 260 },
   controls: { buttons: 52, slider: 52, menu: 28 },
   shortcuts: { ...laptop.shortcuts, isOwnRow: true },
-  client: clientDesigns.low,
+  client: clientDesigns.laptop,
   padding: 6,
   captionRise: 6,
   fonts: { caption: 16, claim: 36, reason: 20, summary: 17, 'row-title': 19, row: 17, small: 15 },

@@ -17,7 +17,9 @@ export function edgesOf(layout: Layout): Readonly<Record<string, number>> {
     '--main-view-top': boxes.mainView.top,
     '--quorum-top': boxes.quorum.top,
     '--quorum-end': bottomOf(boxes.quorum),
-    '--quorum-inset': boxes.claim.width - boxes.quorum.width,
+    '--quorum-left': boxes.quorum.left,
+    '--quorum-inset': boxes.claim.left + boxes.claim.width - boxes.quorum.left - boxes.quorum.width,
+    '--corner-width': layout.corner,
     '--shortcuts-top': boxes.shortcuts.top,
     '--shortcuts-width': boxes.shortcuts.width,
     '--band-top': layout.bandTop,
@@ -35,10 +37,9 @@ function clientEdges({ client, boxes }: Layout): Readonly<Record<string, number>
   if (client === null) return {};
   const write = Object.entries(writeBox(client, boxes.client)).map(([side, units]) => [`--write-${side}`, units]);
   return {
-    '--client-wire': client.wire,
     '--client-name': client.name,
-    '--receipts-width': client.mostReceipts * client.receipt,
-    '--client-width': boxes.client.top === boxes.quorum.top ? boxes.client.width : 0,
+    '--receipts-width': Math.min(16 * client.font, boxes.client.width - client.name - client.write),
+    '--client-width': boxes.client.left > boxes.quorum.left ? boxes.client.width : 0,
     ...Object.fromEntries(write),
   };
 }

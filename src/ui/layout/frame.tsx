@@ -19,7 +19,8 @@ export const Frame = ({ layout, isInFlow, children }: FrameProps): JSX.Element =
         className={isInFlow ? 'run-frame is-in-flow' : 'run-frame'}
         style={edgesOf(layout)}
         data-shape={layout.handheld?.shape}
-        data-client={layout.client === null ? undefined : layout.client.beside > 0 ? 'low' : 'high'}
+        data-client={layout.client === null ? undefined : true}
+        data-history={layout.history ?? undefined}
       >
         {children}
       </div>

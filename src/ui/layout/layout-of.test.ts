@@ -83,10 +83,13 @@ function faultsOf(request: LayoutRequest): readonly string[] {
     if (!(lower <= higher + rounding)) faults.push(fault);
   };
   let edge = top / zoom;
+  const above = shown.filter(([, each]) => each.top < boxes.quorum.top);
+  const aboveLine = Math.max(edge, ...above.map(([, each]) => bottomOf(each)));
   for (const [name, each] of shown) {
-    if (['shortcuts', 'client'].includes(name) && each.top === boxes.quorum.top && boxes.quorum.height > 0)
-      demand(boxes.quorum.left + boxes.quorum.width, each.left, `${name} overlaps the quorum`);
-    else demand(edge, each.top, `${name} overlaps what is above it`);
+    const isInLine = each.top === boxes.quorum.top && boxes.quorum.height > 0;
+    const [left, right] = each.left < boxes.quorum.left - rounding ? [each, boxes.quorum] : [boxes.quorum, each];
+    if (isInLine && name !== 'quorum') demand(left.left + left.width, right.left, `${name} overlaps the quorum`);
+    demand(isInLine ? aboveLine : edge, each.top, `${name} overlaps what is above it`);
     demand(0, Math.min(each.height, each.width), `${name} has no size`);
     demand((each.left + each.width) * zoom, box.width, `${name} is too wide`);
     edge = bottomOf(each);
@@ -142,21 +145,20 @@ it('puts the buttons at the end of the quorum’s line', () => {
   }
 });
 
-it('gives up older receipts in a low or tall window, and for a large tally or an answer', () => {
-  const shown = ([width, height, more]) => {
-    const page = measure({ width, height }, false);
-    const { client, boxes } = layoutOf(onPage(page, { ...withClient, view: { name: 'states' }, ...more }));
-    return `${client.mostReceipts} in ${boxes.quorum.height}`;
+it('has the client at the left end of that line, and Undo below the buttons only in a narrow one', () => {
+  const shown = ([width, height]) => {
+    const { boxes, margin, history, client } = play(measure({ width, height }, false), { name: 'states' });
+    expect(boxes.client).toMatchObject({ left: margin, top: boxes.shortcuts.top });
+    expect(boxes.client.width - client.name - client.write).toBeGreaterThan(14 * client.font);
+    return history;
   };
-  const cases = [
+  const wide = [
     [1440, 900],
     [1366, 650],
-    [1280, 720],
-    [960, 950],
-    [1440, 900, { hasLargeTally: true }],
-    [1440, 900, { isAsked: true }],
+    [1280, 800],
   ];
-  expect(cases.map(shown)).toEqual(['3 in 124', '2 in 88', '2 in 88', '1 in 124', '1 in 124', '1 in 124']);
+  expect(wide.map(shown)).toEqual(['beforeButtons', 'beforeButtons', 'beforeButtons']);
+  expect(shown([960, 950])).toBe('belowButtons');
 });
 
 it('gives a summary its lines without moving the cards', () => {

@@ -1,6 +1,6 @@
 import { factsOfView } from '../../engine/story/view-facts';
 import type { Box } from './box';
-import { type ClientDesign, fittedClient } from './client-designs';
+import type { ClientDesign } from './client-designs';
 import { type Column, columnsOf } from './columns-of';
 import { designFor } from './design-for';
 import { bottomBarHeight, type Design, type LayoutKind, pageSizes } from './designs';
@@ -32,9 +32,15 @@ export interface Layout extends Pick<Design, 'kind' | 'margin' | 'fonts' | 'stag
   readonly around: Measures;
   /** Null if the client is left out, or gives way to a phone's view. */
   readonly client: ClientDesign | null;
+  /** The width of the corner beside the headline, which has the tally and the links. Only Play on a laptop has one. */
+  readonly corner: number;
+  /** Where Undo and Start over stand. Only Undo fits after the `headline` or the `slider`. Null without the buttons for acts. */
+  readonly history: 'beforeButtons' | 'belowButtons' | 'tabs' | 'slider' | 'headline' | null;
   /** Null unless this is Play on a phone or a tablet. */
   readonly handheld: Handheld | null;
 }
+
+type Frame = Omit<Layout, 'corner' | 'history' | 'client' | 'stage' | 'around'>;
 
 interface Handheld {
   readonly shape: 'upright' | 'sideways' | 'tablet';
@@ -49,7 +55,8 @@ export function layoutOf(request: LayoutRequest): Layout {
   const { kind, fonts, stageZoom, captionRise } = design;
   const zoom = zoomOf(request);
   const [width, top, margin] = [box.width / zoom, (box.top ?? 0) / zoom, (box.margin ?? design.margin) / zoom];
-  const heights = heightsIn(request, design, width - 2 * margin);
+  const corner = cornerWidth(request, width);
+  const heights = heightsIn(request, design, width - 2 * margin - corner);
   const [ofStage, ofTexts] = columnsOf(request.kind, parts, width);
   const below = (names: Column['order']): number => names.reduce((sum, name) => sum + heights[name], top);
   const boxOf = (name: PartName): Box => {
@@ -69,17 +76,32 @@ export function layoutOf(request: LayoutRequest): Layout {
   const frame = { kind, parts, zoom, width, margin, bottom, boxes, bandTop, fonts, stageZoom, captionRise, handheld };
   const stage = stageIn({ ...frame, width: ofStage.width }, design);
   const client = clientIn(boxes.client, design, parts);
-  return { ...frame, client, stage, around: { ...stage, kind, width: ofTexts.width, margin } };
+  const history = historyPlace(frame, design);
+  return { ...frame, corner, history, client, stage, around: { ...stage, kind, width: ofTexts.width, margin } };
+}
+
+/** Its width never follows its content, so that a tally does not resize the headline. */
+const cornerWidth = ({ kind, parts }: LayoutRequest, width: number): number =>
+  kind === 'laptop' && parts.shortcuts && parts.quorum ? Math.round(Math.min(0.28 * width, 480)) : 0;
+
+/** The tabs, Undo and Start over need this width together. */
+const tabsWithHistory = 344;
+
+function historyPlace({ kind, boxes, handheld }: Frame, { shortcuts }: Design): Layout['history'] {
+  if (boxes.shortcuts.height === 0) return null;
+  if (handheld) return handheld.hasTabs && boxes.controls.width >= tabsWithHistory ? 'tabs' : 'slider';
+  if (kind !== 'laptop' || shortcuts.isOwnRow) return 'headline';
+  return shortcuts.history > 0 ? 'beforeButtons' : 'belowButtons';
 }
 
 function heightsIn(request: LayoutRequest, design: Design, lineWidth: number): Heights {
   const { box, kind, parts } = request;
-  if (kind === 'upright') return uprightHeights(design, parts, box);
+  const summaryLines = Math.ceil(((parts.summary ?? 0) * design.fonts.summary) / lineWidth);
+  if (kind === 'upright') return uprightHeights(design, parts, box, summaryLines);
   if (kind === 'sideways') return sidewaysHeights(design, parts, box.height ?? 0);
   const usual = heightsOf(design, parts, box.height === undefined ? undefined : box.height / zoomOf(request));
   // The texts of a phone flow, so they share their room by themselves.
-  const summaryLines = kind === 'phone' ? 0 : Math.ceil(((parts.summary ?? 0) * design.fonts.summary) / lineWidth);
-  const heights = summaryLines === 0 ? usual : withSummary(usual, design, summaryLines);
+  const heights = summaryLines === 0 || kind === 'phone' ? usual : withSummary(usual, design, summaryLines);
   return parts.crashPoints ? { ...heights, view: 0, crashPoints: heights.view } : heights;
 }
 
@@ -96,8 +118,8 @@ export const playKind = ({ kind, isSideways }: PageMeasures): LayoutKind =>
   kind !== 'phone' ? kind : isSideways ? 'sideways' : 'upright';
 
 /** Only Play has Write. */
-const clientIn = ({ width, height }: Box, { client }: Design, { shortcuts, hasRead }: Parts): ClientDesign | null =>
-  height === 0 ? null : fittedClient(shortcuts ? client : { ...client, write: 0 }, Math.round(width), hasRead);
+const clientIn = ({ height }: Box, { client }: Design, { shortcuts }: Parts): ClientDesign | null =>
+  height === 0 ? null : shortcuts ? client : { ...client, write: 0 };
 
 export const bottomOf = ({ top, height }: Box): number => top + height;
 
@@ -121,7 +143,7 @@ function zoomOf({ box: { width, height = 0 }, kind }: LayoutRequest): number {
   return kind === 'laptop' ? Math.max(1, Math.min(width / leastWidth, height / usual)) : 1;
 }
 
-function stageIn(frame: Omit<Layout, 'client' | 'stage' | 'around'>, { stage }: Design): Measures {
+function stageIn(frame: Frame, { stage }: Design): Measures {
   const { boxes, parts, stageZoom } = frame;
   const { kind, gap, turn, card, fullCard, smallestFont, isHandheld, lanes } = stage;
   const bandHeight = (boxes.view.height + (parts.controls === 'menu' ? boxes.controls.height : 0)) / stageZoom;

@@ -23,8 +23,6 @@ export interface Parts {
   readonly client?: boolean | undefined;
   /** Whether the client has Read beside Write. */
   readonly hasRead?: boolean;
-  /** Whether the tally takes the room of the client's older receipts. */
-  readonly hasLargeTally?: boolean;
   /** The view that belongs to the protocol's cards, on a screen whose band shows something else. */
   readonly mainView?: boolean;
   /** Free room below the cards for their verbs. */

@@ -38,18 +38,37 @@ it('fills each window of a phone or a tablet exactly, without overlap', () => {
     }
 });
 
-it('gives up the arcs down to 96, then the tabs, then the reason, and the disks last', () => {
+it('gives up the arcs down to 96, then the tabs, more of the arcs, the reason, and the disks last', () => {
   const shown = (height: number) => {
     const { boxes, handheld, stage } = play(390, height);
     return [boxes.messages.height, handheld.hasTabs, boxes.reason.height > 0, !stage.hidesDisks];
   };
-  expect([664, 640, 626, 560, 486].map(shown)).toEqual([
-    [120, true, true, true],
+  expect([664, 620, 619, 560, 500, 486].map(shown)).toEqual([
+    [140, true, true, true],
     [96, true, true, true],
-    [122, false, true, true],
-    [112, false, false, true],
-    [112, false, false, false],
+    [135, false, true, true],
+    [76, false, true, true],
+    [62, false, false, true],
+    [122, false, false, false],
   ]);
+});
+
+it('has the order of a laptop, and no summary moves a card or a button', () => {
+  for (const height of [560, 664, 932]) {
+    const { boxes } = play(360, height);
+    const tops = ['claim', 'quorum', 'messages', 'cards', 'client', 'shortcuts', 'controls'].map(
+      (name) => boxes[name].top,
+    );
+    expect(tops).toEqual(tops.toSorted((a, b) => a - b));
+    const summed = play(360, height, { summary: 120 }).boxes;
+    expect(summed.reason.height).toBeGreaterThan(boxes.reason.height);
+    expect([summed.cards, summed.shortcuts]).toEqual([boxes.cards, boxes.shortcuts]);
+  }
+});
+
+it('keeps the reason beside a view, from the least windows up', () => {
+  for (const layout of [play(360, 560, { view }), play(390, 664, { view }), play(640, 320, { view })])
+    expect(layout.boxes.reason.height).toBeGreaterThan(2 * layout.fonts.reason);
 });
 
 it('keeps the arcs beside a view on a tablet, and in a run by hand', () => {

@@ -2,8 +2,6 @@ import type { Design } from './designs';
 import { type Heights, totalOf, usualHeights } from './heights-of';
 import type { Parts, RunBox } from './parts';
 
-/** What the reason gets beyond its usual height, before the messages get more than theirs. */
-const roomyReason = 26;
 /** In a smaller window, the page scrolls. */
 const leastView = 160;
 /** Without messages, the outline of a chosen card still needs this much above it. */
@@ -12,19 +10,32 @@ const cardGap = 6;
 const scissorsReach = 14;
 /** On a tablet, the claim needs only one line. */
 const tabletClaim = 40;
-/** What the messages keep if the crash points, or the client on a phone's side, need their room. */
+/** What the messages keep if a text, the crash points, or the client on a phone's side need their room. */
 const lowMessages = 54;
 /** Two lines without a reason. */
 const bareClaim = 54;
 /** The title and each point take a row. With fewer than `leastRows` in sight, the disks give way. */
 const [pointRow, leastRows] = [40, 3];
 const clientGap = 4;
+/** The tally's line stays beside a view only if the view keeps this much. */
+const roomyView = 280;
+/** In units of the font size. */
+const summaryPitch = 1.12;
 
 /** Whether an upright box has room for the whole stage and a view. */
 export const isTablet = ({ width, height = 0 }: RunBox): boolean => width >= 520 && height >= 740;
 
-/** The heights of Play in one column. They depend on the window, and never on the sentence. */
-export function uprightHeights(design: Design, parts: Parts, box: RunBox): Heights {
+/** The heights of Play in one column. A summary takes room from the messages, so no text moves a card or a button. */
+export function uprightHeights(design: Design, parts: Parts, box: RunBox, summaryLines: number): Heights {
+  const heights = steadyHeights(design, parts, box);
+  const spare = Math.max(0, heights.messages - (parts.isByHand ? design.messages.least : lowMessages));
+  const summary = Math.ceil(summaryLines * summaryPitch * design.fonts.summary);
+  const taken = heights.reason === 0 ? 0 : Math.min(spare, Math.max(0, summary - heights.reason));
+  return { ...heights, reason: heights.reason + taken, messages: heights.messages - taken };
+}
+
+/** They depend on the window and on what is open, and never on the sentence. */
+function steadyHeights(design: Design, parts: Parts, box: RunBox): Heights {
   const room = box.height ?? 0;
   if (parts.crashPoints) return heightsWithPoints(design, parts, box);
   const closed = closedHeights(design, parts, room);
@@ -41,13 +52,12 @@ export function uprightHeights(design: Design, parts: Parts, box: RunBox): Heigh
     ...usualHeights(design, parts.cards === 'fitting' ? { ...parts, cards: 'memory' } : parts),
     messages: !parts.cards ? 0 : parts.isByHand ? least : cardGap,
     client: 0,
-    reason: 0,
-    quorum: 0,
-    view: leastView,
+    verbs: parts.cards ? scissorsReach - cardGap : 0,
+    view: roomyView,
     // The controls stay under the thumb when a view opens.
     controls: closed.controls,
   };
-  return grown(lowest, 'view', room);
+  return grown(reduced(lowest, [{ quorum: 0, view: leastView }, { reason: 0 }], room), 'view', room);
 }
 
 /** The crash points replace the reason, the tally and the tabs. A tablet has room for all of them. */
@@ -67,14 +77,19 @@ const textsBesidePoints = ({ controls }: Design): Partial<Heights> => ({
   controls: controls.menu,
 });
 
-/** The parts give way in this order: the messages, the tabs, the reason, and the disks, which explain who wins. */
+/** The messages get the spare room. The parts give way in this order: the tabs, the reason, and the disks, which explain who wins. */
 function closedHeights(design: Design, parts: Parts, room: number): Heights {
   const { messages, controls, stage } = design;
   const whole: Heights = { ...withoutView(design, parts), messages: messages.least };
-  const fitting = reduced(whole, [{ controls: controls.menu }, { reason: 0 }, { cards: stage.card.memory }], room);
-  const text = fitting.reason === 0 ? 'claim' : 'reason';
-  const usual = grown(grown(fitting, 'messages', room, messages.usual), text, room, fitting[text] + roomyReason);
-  return grown(grown(usual, 'messages', room, messages.most), text, room);
+  const cuts = [{ controls: controls.menu }, { messages: lowMessages }, { reason: 0 }, { cards: stage.card.memory }];
+  const fitting = reduced(whole, cuts, room);
+  if (!parts.isAsked) return grown(fitting, 'messages', room);
+  // An answer is longer than a reason. The client has left, so the scissors need a gap.
+  return grown(
+    { ...fitting, messages: Math.min(fitting.messages, Math.round(room / 7)), verbs: cardGap },
+    'reason',
+    room,
+  );
 }
 
 /** The heights of Play in two columns: the stage or the view on the left, and the texts and controls on the right. */

@@ -3,10 +3,9 @@ import { createTranslator } from '../../engine/i18n/translator';
 import { WordsContext } from '../../engine/i18n/use-words';
 import { createPage } from '../../state/page/create-page';
 import { playerOf } from '../../state/player/player-fixture';
-import { answerText } from '../client/client-facts';
+import { answerText, currentReceipts } from '../client/client-facts';
 import { placeReceipts, spreadOut } from '../client/place-receipts';
 import { tripsSince } from '../client/trips';
-import { clientDesigns } from '../layout/client-designs';
 import { layoutOf } from '../layout/layout-of';
 import { IsAsking } from '../stage/ring';
 import { markupIn } from './page-fixture';
@@ -15,10 +14,10 @@ import { RunFrame } from './run-frame';
 const t = createTranslator('en');
 
 /** The texts that the client draws at the end of a run. */
-function drawn(lines: string, { kind = 'laptop', isAsking = false } = {}): string {
+function drawn(lines: string, { kind = 'laptop', isAsking = false, width = 1440 } = {}): string {
   const player = playerOf(`---\nservers: 3\n---\nrun settled\n${lines.replaceAll('; ', '\n')}\n`);
   player.getState().toEnd();
-  const layout = layoutOf({ box: { width: 1440 }, kind, parts: { cards: 'whole', client: true } });
+  const layout = layoutOf({ box: { width }, kind, parts: { cards: 'whole', client: true } });
   const markup = markupIn(
     createPage(player),
     <WordsContext value={t}>
@@ -42,10 +41,8 @@ it('hides the tag and the outage while a question is open', () => {
   expect(drawn(unanswered, { isAsking: true })).toBe('Client|create /a|no answer');
 });
 
-it('keeps the newest three receipts, and on a phone one', () => {
-  const lines = ['/a', '/b', '/c', '/d'].map(write).join('; ');
-  expect(drawn(lines)).toBe('Client|create /b|OK|create /c|OK|create /d|OK');
-  expect(drawn(lines, { kind: 'phone' })).toBe('Client|create /d|OK');
+it('shows only the last of the answered requests', () => {
+  expect(drawn(['/a', '/b', '/c'].map(write).join('; '))).toBe('Client|create /c|OK');
 });
 
 it('says the reason of a refusal in words', () => {
@@ -58,7 +55,7 @@ it('says the reason of a refusal in words', () => {
 it('leaves out an error that has no room', () => {
   const twice = ['/a', '/a'].map(write).join('; ');
   expect(drawn(twice)).toContain('refused: NODEEXISTS');
-  expect(drawn(twice, { kind: 'phone' })).toBe('Client|create /a|refused');
+  expect(drawn(twice, { kind: 'phone', width: 200 })).toBe('Client|create /a|refused');
 });
 
 it('keeps the alarm about a lost write after its receipt has given way', () => {
@@ -77,11 +74,21 @@ const receipt = (text: string, more = {}) => ({
   ...more,
 });
 
-it('gives a long answer the room of an older receipt', () => {
-  const receipts = [receipt('a'), receipt('b'), receipt('c', { heard: 'refused', answer: 'NODEEXISTS' })];
-  const [older, newest, ...rest] = placeReceipts(receipts, clientDesigns.laptop, t);
-  expect([older.receipt, newest.receipt, ...rest]).toEqual(receipts.slice(1));
-  expect(newest.width).toBeGreaterThan(2 * older.width);
+it('keeps a receipt that waits, and one with a tag until the next request', () => {
+  const waiting = receipt('a', { heard: 'waiting', heardAt: null, fate: null });
+  const tagged = receipt('b', { heard: 'noAnswer', fate: { type: 'tookEffect' } });
+  const [plain, early, late] = [10, 15, 30].map((askedAt) => receipt('c', { askedAt, fate: null }));
+  expect(currentReceipts([waiting, tagged, plain, early])).toEqual([waiting, tagged, early]);
+  expect(currentReceipts([waiting, tagged, plain, late])).toEqual([waiting, late]);
+});
+
+it('gives each receipt two lines in a narrow room, and then leaves out the oldest', () => {
+  const receipts = ['create /a', 'create /b'].map((name) => receipt(name, { fate: null }));
+  const placed = (width: number) =>
+    placeReceipts(receipts, { width, font: 18, kept: 100 }, t).map((slot) => [t(slot.receipt.name), slot.isStacked]);
+  expect(placed(500).flat()).toEqual(['create /a', false, 'create /b', false]);
+  expect(placed(300).flat()).toEqual(['create /a', true, 'create /b', true]);
+  expect(placed(250).flat()).toEqual(['create /b', false]);
 });
 
 it('moves the receipts of neighbours apart, and keeps them on the stage', () => {

@@ -70,8 +70,6 @@ const markRoom = ({ interventions }: AnyTrace): number =>
 const claimTop = boxes.claim.top - 24;
 /** From the baseline of a text to the part below it. */
 const descent = 11;
-/** The outage can begin this far left of the client. */
-const outageReach = 100;
 const foot = boxes.quorum.height + 6;
 
 /** The cards and the messages at one instant, without anything to click. */
@@ -134,8 +132,8 @@ export function PrintedStage({
           tally={shownTally(story.tallies(world), scene?.claim).tally}
           world={world}
           isStacked={hasClient}
-          top={row.bottom + (hasClient ? 66 : 10)}
-          end={hasClient ? clientLeft - outageReach : width - margin}
+          top={row.bottom + (hasClient ? 60 : 10)}
+          end={hasClient ? clientLeft - margin : width - margin}
         />
       )}
       {hasClient && (

@@ -6,6 +6,7 @@ import { MainView } from '../band/main-view';
 import { useShownView } from '../band/shown-view';
 import { SmallBand, SmallBandTime } from '../band/small-band';
 import { views } from '../band/views';
+import { HistoryButtons } from '../caption/history-buttons';
 import { StoryTalk, type StoryTalkProps } from '../caption/story-talk';
 import { Client } from '../client/client';
 import { Frame, type FrameProps } from '../layout/frame';
@@ -55,6 +56,7 @@ export function RunFrame({
       <MeasuresContext value={layout.around}>
         {layout.client && <Client design={layout.client} />}
         {layout.boxes.shortcuts.height > 0 && <div className="story-shortcuts">{shortcuts}</div>}
+        {layout.history && <HistoryButtons />}
         {controls && (controls === 'menu' ? <SmallBand /> : <Band {...band} />)}
         {Boolean(layout.parts.crashPoints) && <CrashPointsPane box={layout.boxes.crashPoints} />}
         {children}

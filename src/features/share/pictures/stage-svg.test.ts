@@ -28,7 +28,7 @@ describe('a picture of the stage', () => {
 
   test('shows the client and its outage, without a button', () => {
     const svg = stagePainter(part, look, easel)(end);
-    expect(svg).toMatch(/>Client<.*>(Last outage|Outage):</s);
+    expect(svg).toMatch(/>Client<.*>(Last outage:|No writes for)</s);
     expect(svg).not.toContain('>Write<');
   });
 

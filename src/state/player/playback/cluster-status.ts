@@ -33,6 +33,9 @@ export const isPausedAtAlarm = (state: PlayerState): boolean =>
 /** Whether nothing is due, or the same messages repeat. */
 export const isIdle = (state: PlayerState): boolean => clusterStatus(state) === 'idle';
 
+/** Whether it is idle, and no lost message can change that. */
+export const isSteady = (state: PlayerState): boolean => isIdle(state) && idleNote(state) === 'idle';
+
 /** Whether something will still change, although the story is over. */
 export function hasNewsAhead(state: PlayerState): boolean {
   const status = clusterStatus(state);

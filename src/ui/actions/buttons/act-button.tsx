@@ -5,6 +5,7 @@ import { usePageStore } from '../../../state/page/use-page';
 import { type ButtonId, buttonsOf, pressButton } from '../../../state/player/acts/buttons';
 import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
 import { Button } from '../../controls/button';
+import { returnsFocus } from '../../controls/return-focus';
 import './act-buttons.css';
 
 /** One of the usual acts. A disabled button still takes the focus, and then shows its reason. */
@@ -17,6 +18,7 @@ export function ActButton({ id, isMain }: { readonly id: ButtonId; readonly isMa
   if (button === undefined) return null;
   const { name, effect } = button;
   const isDisabled = effect.type === 'disabled';
+  if (isDisabled && id === 'restore') return null;
   const press = ({ currentTarget, detail }: MouseEvent<HTMLElement>): void => {
     // Safari gives a tapped button no focus.
     if (effect.type === 'disabled') return currentTarget.focus();
@@ -28,6 +30,8 @@ export function ActButton({ id, isMain }: { readonly id: ButtonId; readonly isMa
   return (
     <>
       <Button
+        ref={id === 'restore' ? returnsFocus : null}
+        className={`act-${id}-button`}
         kind={isMain ? 'primary' : 'plain'}
         aria-disabled={isDisabled}
         aria-describedby={isDisabled ? reasonId : undefined}

@@ -10,7 +10,10 @@ import { useLayout } from '../../layout/use-layout';
 import { useMouseActivity } from '../use-mouse-activity';
 import { ActButton } from './act-button';
 
-/** Kill with When, Split and Restore all. Write stands among them, unless the client holds it. Read needs a client for its answer. */
+/**
+ * Split, and Kill with When. Restore all appears before them while something is broken. Write stands among them, unless the client holds it.
+ * Read needs a client for its answer.
+ */
 export function ActButtons(): JSX.Element {
   const t = useWords();
   const { parts, client } = useLayout();
@@ -21,6 +24,10 @@ export function ActButtons(): JSX.Element {
   const button = (id: ButtonId): JSX.Element => <ActButton id={id} isMain={id === main} />;
   return (
     <div className="act-buttons" data-testid="act-buttons">
+      {!client?.write && button('write')}
+      {client?.write === 0 && button('read')}
+      {button('restore')}
+      {button('split')}
       <div className="act-kill">
         {button('kill')}
         {hasPoints && (
@@ -36,10 +43,6 @@ export function ActButtons(): JSX.Element {
           </Button>
         )}
       </div>
-      {!client?.write && button('write')}
-      {client?.write === 0 && button('read')}
-      {button('split')}
-      {button('restore')}
     </div>
   );
 }

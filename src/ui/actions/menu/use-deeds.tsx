@@ -60,8 +60,8 @@ const barHeight = 38;
 const variablesHeight = 64;
 
 /** A projector, a phone and a laptop with the band have no room below the cards. There, the bar covers the messages, if they show. */
-export const isBarAbove = ({ hasVerbsBelow, kind, card, sky }: Measures): boolean =>
-  !hasVerbsBelow && (kind !== 'phone' || card.top - sky.top >= barHeight);
+export const isBarAbove = ({ hasVerbsBelow, kind, card, sky, isHandheld }: Measures): boolean =>
+  !hasVerbsBelow && (kind !== 'phone' || isHandheld === true || card.top - sky.top >= barHeight);
 
 /** The picture of a protocol can begin higher than a row of cards. */
 export function barTop(measures: Measures, row?: Row): number {

@@ -2,8 +2,8 @@ import { type JSX, use } from 'react';
 import { useStore } from 'zustand';
 import type { LessonTopics } from '../../../../engine/contract/lesson-topics';
 import { useWords } from '../../../../engine/i18n/use-words';
-import { numberOf } from '../../../../engine/lessons/contents';
 import type { ListedLesson } from '../../../../engine/lessons/lesson';
+import { inLanguage } from '../../../../engine/lessons/lesson-text';
 import type { Workshop } from '../../../../state/page/compare/second-run';
 import { openLink } from '../../../../state/page/open-link';
 import { usePage, usePageStore } from '../../../../state/page/use-page';
@@ -11,7 +11,6 @@ import { isChanged } from '../../../../state/player/branches/branches';
 import { lessonAfterAct } from '../../../../state/player/story/lesson-after-act';
 import { usePlayer, usePlayerStore } from '../../../../state/player/use-player';
 import { RowButton } from '../../../../ui/caption/next-question';
-import { useStoryMeasures } from '../../../../ui/layout/use-story';
 import type { StudyStore } from '../../../practice/ui/study-store';
 import { stepAfter, stepInto } from '../../model/reading-on';
 import type { Practised } from '../use-course';
@@ -36,7 +35,7 @@ export function NextInLesson({
 }: NextInLessonProps): JSX.Element | null {
   const t = useWords();
   const page = usePageStore();
-  const { kind: screen } = useStoryMeasures();
+  const language = usePage((state) => state.language);
   const run = usePage(({ where }) => where.scenario.id);
   const player = usePlayerStore();
   // Two runs have one button, after the second.
@@ -55,6 +54,6 @@ export function NextInLesson({
     else if (step.kind === 'practise') practise({ lesson: id });
     else page.getState().navigate({ screen: 'lesson', id, stop: step.stop });
   };
-  const text = t(`course.onward.${step.kind}`, { screen, number: numberOf(step.lesson, lessons) });
-  return <RowButton text={text} name="next-in-lesson" onClick={take} />;
+  const text = t(`course.onward.${step.kind}`, { title: inLanguage(step.lesson.title, language) });
+  return <RowButton text={text} name="next-in-lesson" isQuiet onClick={take} />;
 }

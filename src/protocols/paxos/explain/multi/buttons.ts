@@ -1,13 +1,12 @@
 import type { Buttons } from '../../../../engine/contract/buttons';
 import type { ProcessId } from '../../../../engine/kernel/ids';
-import { last } from '../../../../engine/kernel/vector';
 import type { World } from '../../../../engine/kernel/world';
 import { buttonText, impossible, largestMinority, othersUp, requestTo } from '../../../shared/buttons';
 import { isEnough } from '../../model/is-enough';
 import { triesToLead } from '../../model/multi/server';
 import type { MultiPaxos } from '../../model/multi/state';
 import { say } from '../story/parts';
-import { contextOf, leaderOf, reachesQuorum, type Server } from './cluster';
+import { contextOf, leaderOf, type Server } from './cluster';
 
 export const buttons: Buttons<MultiPaxos> = {
   role: (world) => (hasLeaders(world) ? 'leader' : 'proposer'),
@@ -28,10 +27,6 @@ export const buttons: Buttons<MultiPaxos> = {
   canSpareLeader(world) {
     const leader = hasLeaders(world) ? leaderOf(world) : null;
     return leader !== null && isEnough(world.setup.config, 'promise', othersUp(world, leader));
-  },
-  awaitsFirstWrite(world) {
-    const leader = leaderOf(world);
-    return reachesQuorum(world, leader) && last(world.requests)?.target !== leader;
   },
 };
 

@@ -7,7 +7,7 @@ import { buttonText, impossible, largestMinority, othersUp, requestTo } from '..
 import { writeIn } from '../../model/commands';
 import type { Raft } from '../../model/state';
 import { leaderOf } from '../cluster';
-import { areEnough, overviewOf, reachesMajority } from './overview';
+import { areEnough, overviewOf } from './overview';
 import { say } from './say';
 
 export const buttons: Buttons<Raft> = {
@@ -35,13 +35,6 @@ export const buttons: Buttons<Raft> = {
   canSpareLeader(world) {
     const { leader, members } = overviewOf(world);
     return leader !== null && areEnough(members, othersUp(world, leader.id));
-  },
-  awaitsFirstWrite(world) {
-    const { leader } = overviewOf(world);
-    if (leader === null || !reachesMajority(world, leader.id)) return false;
-    const { term, log } = leader.context.stable;
-    const hasWritten = toArray(log.entries).some((entry) => entry.term === term && writeIn(entry.command) !== null);
-    return !hasWritten && log.base.term !== term;
   },
 };
 

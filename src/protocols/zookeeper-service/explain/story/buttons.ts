@@ -27,5 +27,4 @@ export const buttons: Buttons<Service> = {
   },
   requestFields: ensemble.requestFields.map(({ label, word }) => ({ label, word: word + 1 })),
   canSpareLeader: (world) => ensemble.canSpareLeader?.(serversIn(world)) === true,
-  awaitsFirstWrite: (world) => ensemble.awaitsFirstWrite?.(serversIn(world)) === true,
 };

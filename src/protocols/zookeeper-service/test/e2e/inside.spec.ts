@@ -57,7 +57,7 @@ test.describe('on a phone', () => {
     await page.goto(counted);
     await expect(page.getByTestId('inside')).toContainText('3 ✓');
     await expect(stage(page)).toBeHidden();
-    await expect(page.locator('.story-shortcuts').getByRole('button')).toHaveCount(5);
+    await expect(page.locator('.story-shortcuts').getByRole('button')).toHaveCount(4);
     await tapInSight(page.getByTestId('tab-data'));
     await tapInSight(page.getByTestId('view-logs'));
     await expect(stage(page)).toBeVisible();

@@ -4,7 +4,6 @@ import type { World } from '../../../../engine/kernel/world';
 import { buttonText, impossible, largestMinority, othersUp, requestTo } from '../../../shared/buttons';
 import { isQuorum } from '../../model/quorum-verifier';
 import type { ZooKeeper } from '../../model/state';
-import { counterOf } from '../../model/zxid';
 import { leaderOf } from '../ensemble';
 import { writeRequest } from '../request-text';
 import { overviewOf } from './overview';
@@ -28,10 +27,6 @@ export const buttons: Buttons<ZooKeeper> = {
   canSpareLeader(world) {
     const { leader, config } = overviewOf(world);
     return leader !== null && isQuorum(config, othersUp(world, leader.id));
-  },
-  awaitsFirstWrite(world) {
-    const { leader, config } = overviewOf(world);
-    return leader !== null && counterOf(leader.role.lastProposed) <= config.initialCounter;
   },
 };
 
