@@ -5,7 +5,7 @@ import {
   leaders,
   openPage,
   picture,
-  pressInHeader,
+  showLink,
   server,
   showView,
   stage,
@@ -23,7 +23,7 @@ interface View {
 }
 
 const views: readonly View[] = [
-  { name: 'sharing', part: '[data-testid=dialog-share]', open: (page) => pressInHeader(page, 'open-share') },
+  { name: 'sharing', part: '[data-testid=dialog-export]', open: (page) => showLink(page) },
   { name: 'run until', part: '[data-testid=dialog-stops]', open: (page) => page.getByTestId('stops').click() },
   {
     name: 'the properties',

@@ -47,6 +47,12 @@ export async function pressInHeader(page: Page, id: string): Promise<void> {
   await (await showInHeader(page, id)).click();
 }
 
+/** Opens the tab Link of Export. */
+export async function showLink(page: Page): Promise<void> {
+  await pressInHeader(page, 'open-export');
+  await page.getByTestId('export-tab-link').click();
+}
+
 /** Opens the menu that has this control, unless it is visible already. */
 export async function showInHeader(page: Page, id: string): Promise<Locator> {
   const control = page.getByTestId(id).filter({ visible: true });
@@ -58,7 +64,7 @@ export async function showInHeader(page: Page, id: string): Promise<Locator> {
 
 function menuOf(id: string): string {
   if (id === 'open-menu') throw new Error('The header is hidden');
-  if (/^(size|observers-|learners-|start-over|edit-start)/.test(id)) return 'open-cluster';
+  if (/^(size|observers-|learners-|reset-cluster|start-over|edit-start)/.test(id)) return 'open-cluster';
   return /^(open-cluster|protocol-|choose-)/.test(id) ? 'open-runs' : 'open-menu';
 }
 

@@ -37,7 +37,7 @@ test('a lecturer adds a range, watches its slowest election, returns, and export
   await expect(slowest).toBeFocused();
   await expect(page.getByTestId('dot-chart')).toHaveAttribute('data-done', 'true', { timeout: 1 });
 
-  await pressInHeader(page, 'open-share');
+  await page.getByTestId('export-chart').click();
   await expect(page.getByTestId('share-link')).toHaveValue(page.url());
   expect(String(await saved(page, 'svg'))).toMatch(/With 25 ms.*150–200 ms.*Simulated times/s);
   expect(String((await saved(page, 'png')).subarray(1, 4))).toBe('PNG');

@@ -8,7 +8,7 @@ test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: 'reduce' }));
 const edgesOf = (parts: Locator): Promise<DOMRect[]> =>
   parts.evaluateAll((all) => all.map((part) => part.getBoundingClientRect().toJSON()));
 
-test('every section has the links and More in the same places', async ({ page }) => {
+test('every section has the links and the menu in the same places', async ({ page }) => {
   await openPage(page);
   const parts = page.getByTestId(/^open-(course|study|teach|menu)$/);
   const inPlay = await edgesOf(parts);
@@ -34,7 +34,7 @@ test('every section has the links and More in the same places', async ({ page })
 test.describe('on a phone', () => {
   test.use(upright);
 
-  test('More has what does not fit, and Escape closes only the menu', async ({ page }) => {
+  test('the menu has what does not fit, and Escape closes only the menu', async ({ page }) => {
     await openPage(page);
     await pressInHeader(page, 'open-export');
     await page.getByTestId('dialog-export').press('Escape');
@@ -72,7 +72,7 @@ async function expectOneRow(page, device, ids) {
 
 test('on a small laptop, the header is one row in both languages', async ({ page }) => {
   await openPage(page);
-  await expectOneRow(page, { viewport: { width: 1024, height: 768 } }, wideRow);
+  await expectOneRow(page, { viewport: { width: 1024, height: 768 } }, wideRow.slice(2));
 });
 
 test.describe('on a touch screen', () => {

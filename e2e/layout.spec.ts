@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { deflateRawSync } from 'node:zlib';
-import { claim, pressInHeader } from './ensemble-page';
+import { claim, showLink } from './ensemble-page';
 import { expect, type Locator, test } from './test';
 
 test.use({ viewport: { width: 1280, height: 720 }, contextOptions: { reducedMotion: 'reduce' } });
@@ -19,7 +19,7 @@ test('a view fills the screen by a link, a button and a key, also in a talk', as
   await expect(claim(page)).toBeVisible();
   await expect(stage).toBeHidden();
   await expect.poll(() => smallest(view.locator('text'))).toBeGreaterThanOrEqual(24);
-  await pressInHeader(page, 'open-share');
+  await showLink(page);
   await expect(page.getByTestId('share-link')).toHaveValue(/&view=states&full=1$/);
   await page.keyboard.press('Escape');
   await page.getByTestId('fill-screen').click();

@@ -1,5 +1,5 @@
 import { violationsIn } from './accessibility';
-import { openPage, pressInHeader, showView } from './ensemble-page';
+import { openPage, pressInHeader, showLink, showView } from './ensemble-page';
 import { expect, type Locator, type Page, test } from './test';
 
 const knobs = (page: Page, key: string): Locator => page.getByTestId(`slider-${key}`).getByRole('slider');
@@ -16,7 +16,7 @@ test('the mouse, the keys and typed numbers each start a new cluster, and Back a
   const [hint, latency] = [page.getByTestId('network-hint'), knobs(page, 'latency').last()];
 
   await latency.dragTo(knobs(page, 'electionTimeout').last());
-  await expect(page.getByTestId('open-runs')).toContainText('A cluster with 5 servers');
+  await expect(page.getByTestId('open-cluster')).toHaveText('5 servers, slow network');
   await expect(latency).toHaveAttribute('aria-valuenow', '300');
   await expect(hint).toContainText('So 150 ms can be too short.');
   expect(await violationsIn(page, { part: '[data-testid=network]' })).toEqual([]);
@@ -39,7 +39,7 @@ test('the mouse, the keys and typed numbers each start a new cluster, and Back a
   await page.getByTestId('preset-slow-disks').click();
   await page.getByTestId('loss-10').click();
   await opened(page);
-  await pressInHeader(page, 'open-share');
+  await showLink(page);
   await expect(page.getByTestId('share-link')).toHaveValue(/&view=network$/);
   const { hash } = new URL(await page.getByTestId('share-link').inputValue());
   await page.goto(`/?embed${hash}`);
@@ -66,7 +66,7 @@ test.describe('on a phone', () => {
     for (const right of [40, 80])
       await finger.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: at(right) });
     await finger.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
-    await expect(page.getByTestId('open-runs')).toContainText('A cluster with 5 servers');
+    await expect(page.getByTestId('open-runs')).toContainText('5 servers');
     await expect(knob).toHaveAttribute('aria-valuenow', '50');
   });
 });

@@ -74,7 +74,7 @@ test('the page works offline from the first visit on, in both languages, with ev
   await command(page, 'crash leader');
   await command(page, 'run settled');
   await expect(leaders(page)).toHaveCount(1);
-  await page.getByTestId('language-zh-CN').click();
+  await pressInHeader(page, 'language-zh-CN');
   await expect(page.getByTestId('open-export')).toHaveText('导出');
   await pick(page, 'fle-1');
   await page.getByTestId('open-export').click();

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { gradeRows } from '../scripts/release/page';
 import { samplePdf } from '../src/features/course/ui/pdf/pdf-fixture';
 import { packLecture } from '../src/features/lecture/model/lecture-link';
-import { claim, leaderName, leaders, notice, pressInHeader, server, toEnd } from './ensemble-page';
+import { claim, leaderName, leaders, notice, pressInHeader, server, showLink, toEnd } from './ensemble-page';
 import { openExport, pngSize, saved } from './export-files';
 import { htmlWith, onDisk, pdfLecture, tryWholeFile } from './html-files';
 import { expect as quickly, test } from './test';
@@ -117,7 +117,7 @@ test('a run keeps its acts in a reload, in another file and in pictures, and has
   expect(String((await saved(page, 'html')).bytes)).not.toMatch(/file:\/|blob:/);
   await page.keyboard.press('Escape');
 
-  await pressInHeader(page, 'open-share');
+  await showLink(page);
   await page.goto(await saveFile(page, 'again.html'));
   await expect(dead).toHaveAttribute('data-life', 'down');
   await page.keyboard.press('s');
@@ -144,7 +144,7 @@ test('a file has formulas, lessons, the search and Chinese, and says what it can
   await expect(page.getByTestId(/^(open|teach)-class$/)).toHaveCount(0);
   await page.goto(`${file}#trace=a.json`);
   await expect(notice(page)).toContainText('This HTML file cannot load a.json');
-  await page.getByRole('button', { name: '中文' }).click();
+  await pressInHeader(page, 'language-zh-CN');
   await page.goto(`${file}#lesson=figure-8`);
   await expect(page.getByTestId('lesson')).toContainText('日志');
   await page.getByTestId('open-picker').click();

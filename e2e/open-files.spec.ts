@@ -5,7 +5,7 @@ import { writeHtmlFile } from '../src/engine/sharing/one-file/html-file';
 import { linkTo } from '../src/features/practice/model/assignment-link';
 import { canvasPage } from '../test/study/canvas-page';
 import { moodleZipOf } from '../test/study/moodle-zip';
-import { notice, openPage, pressInHeader, server } from './ensemble-page';
+import { notice, openPage, server, showLink } from './ensemble-page';
 import { expect, test } from './test';
 
 const slowly = expect.configure({ timeout: 60_000 });
@@ -66,8 +66,8 @@ test('an error shows on top of every kind of screen, which stays', async ({ page
     await expect(error).toHaveCount(0);
     await expect(page.getByTestId(id)).toBeVisible();
   };
-  await pressInHeader(page, 'open-share');
-  await refuse('dialog-share');
+  await showLink(page);
+  await refuse('dialog-export');
   for (const [hash, id] of [
     ['history', 'dialog-overview-history'],
     ['practise', 'study'],

@@ -1,7 +1,7 @@
 // Chromium imitates other browsers and keyboards here.
 import { readdirSync, readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
-import { claim, leaderName, openPage, pressInHeader, server, stage, toEnd, whenIndexed } from './ensemble-page';
+import { claim, leaderName, openPage, server, showLink, stage, toEnd, whenIndexed } from './ensemble-page';
 import { expect, type Page, test } from './test';
 
 /** What Safari 16.0 or Chrome 111 lack, and what no browser has over plain http. */
@@ -64,7 +64,7 @@ test.describe(() => {
     const leader = await leaderName(page);
     expect(leader).not.toBe('S5');
 
-    await pressInHeader(page, 'open-share');
+    await showLink(page);
     await page.getByTestId('copy-link').click();
     const link = await pasted(page);
     expect(link).toContain('#run=1.');

@@ -258,10 +258,10 @@ test('the mouse in a presentation', async ({ page }) => {
     await expect(page.locator('.story-caption')).toContainText('Why five servers, and not one?');
     await page.mouse.move((page.viewportSize()?.width ?? 0) - 10, 10);
     await page.getByTestId('presenter-share').click();
-    await expect(page.getByTestId('dialog-share')).toBeVisible();
+    await expect(page.getByTestId('dialog-export')).toBeVisible();
     await page.mouse.move(10, 400);
     await page.keyboard.press('Escape');
-    await expect(page.getByTestId('dialog-share')).toHaveCount(0);
+    await expect(page.getByTestId('dialog-export')).toHaveCount(0);
     await expect(page.getByTestId('presenter-share')).toHaveCSS('opacity', '0');
     await expect(page.getByTestId('presenter-share')).not.toBeFocused();
   });

@@ -65,11 +65,11 @@ test('if a language does not load, the page keeps the current one until it does'
   await page.route(texts, (route) => route.abort());
   await openPage(page);
   const refused = page.waitForEvent('requestfailed', (request) => texts.test(request.url()));
-  await page.getByTestId('language-zh-CN').click();
+  await pressInHeader(page, 'language-zh-CN');
   await refused;
   await expect(page.getByTestId('open-export')).toHaveText('Export');
   await page.unroute(texts);
-  await page.getByTestId('language-zh-CN').click();
+  await pressInHeader(page, 'language-zh-CN');
   await expect(page.getByTestId('open-export')).toHaveText('导出');
 });
 

@@ -8,6 +8,7 @@ import {
   openPage,
   pick,
   pressInHeader,
+  showLink,
   stage,
   toEnd,
 } from './ensemble-page';
@@ -25,7 +26,7 @@ async function shown(page: Page): Promise<readonly string[]> {
 }
 
 async function sharedLink(page: Page): Promise<string> {
-  await pressInHeader(page, 'open-share');
+  await showLink(page);
   const field = page.getByTestId('share-link');
   await expect(field).toHaveValue(/#/);
   const link = await field.inputValue();
@@ -113,7 +114,7 @@ test('the run, its branches, the playhead and the language survive a reload', as
   await page.getByTestId('stepBack').click();
   await page.keyboard.press('Shift+ArrowLeft');
   await command(page, 'isolate S1');
-  await page.getByTestId('language-zh-CN').click();
+  await pressInHeader(page, 'language-zh-CN');
   await expect(page.getByTestId('step-count')).toContainText('步');
   const before = await shown(page);
   await isKept(page);
@@ -255,15 +256,13 @@ test('changed runs and pairs stay in the list, where the user finds, deletes and
   await expect(stage(page)).toHaveCount(2);
 });
 
-test('the head of the story leads to the link, the embedding code, Export and the projector', async ({ page }) => {
+test('the head of the story leads to the link, the embedding code and the projector', async ({ page }) => {
   await openPage(page);
-  await pressInHeader(page, 'open-share');
-  await page.getByTestId('dialog-share').getByRole('checkbox', { name: 'Inspector' }).check();
+  await showLink(page);
+  await page.getByTestId('dialog-export').getByRole('checkbox', { name: 'Inspector' }).check();
   await expect(page.getByTestId('share-iframe')).toHaveValue(
     /^<iframe src="http[^"]*\?embed&amp;panels=stage,tape,inspector#scenario=main-job/,
   );
-  await page.getByRole('dialog').getByRole('button', { name: 'Export', exact: true }).click();
-  await expect(page.getByTestId('dialog-export')).toBeVisible();
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'Present' }).click();
   await expect(page.getByTestId('story')).toHaveAttribute('data-kind', 'projector');

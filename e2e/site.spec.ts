@@ -1,4 +1,4 @@
-import { pressInHeader, server } from './ensemble-page';
+import { pressInHeader, server, showLink } from './ensemble-page';
 import { upright } from './phones';
 import { serveUnder } from './serve-under';
 import { expect, test } from './test';
@@ -17,7 +17,7 @@ test('links from a laptop lead to the public address, and open under its sub-pat
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('/#scenario=cell-b1');
-  await pressInHeader(page, 'open-share');
+  await showLink(page);
   await page.getByText('Public address', { exact: true }).click();
   await saveAddress(page, 'pages.test/ensemble');
   await expect(page.getByText('It must begin with https://')).toBeVisible();

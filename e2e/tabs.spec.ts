@@ -1,4 +1,4 @@
-import { openPage, pressInHeader, showInHeader, stage, toEnd } from './ensemble-page';
+import { openPage, pressInHeader, server, showInHeader, showView, stage, toEnd } from './ensemble-page';
 import { sideways, tapInSight, upright } from './phones';
 import { expect, type Page, test } from './test';
 
@@ -34,10 +34,10 @@ test('a tab keeps its acts and saves them once, and Back takes back Start over',
 test('the cluster gets an observer, a size and a variant, and other screens lead back to it', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
   await openPage(page);
-  const title = page.locator('.header-title');
+  const title = page.getByTestId('open-cluster');
   await page.getByTestId('tab-states').click();
   await page.getByTestId('add-observer').click();
-  await expect(title).toHaveText('A cluster with 5 servers and 1 observer');
+  await expect(title).toHaveText('5 servers, 1 observer');
   await expect(page.locator('[data-token=S6]')).toHaveAttribute('data-in', /^observing/);
   await expect(page.getByTestId('add-observer')).toHaveCount(0);
   await page.goBack();
@@ -56,7 +56,34 @@ test('the cluster gets an observer, a size and a variant, and other screens lead
   }
   await page.reload();
   await expect(running(page)).toHaveCount(6);
-  await expect(title).toHaveText('A cluster with 6 servers');
+  await expect(title).toHaveText('6 servers');
+});
+
+test('the logo gives a clean start, Back returns, and tried presets are not saved', async ({ page }) => {
+  await openPage(page);
+  await openTab(page, 'raft');
+  await showView(page, 'network');
+  const cluster = page.getByTestId('open-cluster');
+  for (const [id, name] of [
+    ['preset-slow-disks', 'slow disks'],
+    ['preset-world', 'slow network'],
+    ['loss-10', 'slow network, 10% loss'],
+  ]) {
+    await page.getByTestId(id).click();
+    await expect(cluster).toHaveText(`5 servers, ${name}`);
+  }
+  await pressInHeader(page, 'clean-start');
+  await expect(page.getByTestId('open-runs')).toContainText('Why five servers');
+  await expect(cluster).toHaveText('5 servers');
+  await page.goBack();
+  await expect(cluster).toHaveText('5 servers, slow network, 10% loss');
+  await page.getByTestId('reset-network').click();
+  await expect(cluster).toHaveText('5 servers');
+  await expect(page.getByTestId('protocol-raft')).toHaveAttribute('aria-current', 'true');
+  await pressInHeader(page, 'choose-own-runs');
+  const saved = page.locator('.find-own li');
+  await expect(saved.first()).toBeVisible();
+  await expect(saved.filter({ hasText: 'A cluster with' })).toHaveCount(0);
 });
 
 test('Edit the start waits for a tab that is still loading', async ({ page }) => {
@@ -100,7 +127,7 @@ for (const [name, device] of Object.entries({ upright, sideways }))
       await expect(running(page)).toHaveCount(3);
     });
 
-    test('the controls have two rows, and Cluster and More have the rest', async ({ page }) => {
+    test('the controls have two rows, and Cluster and the menu have the rest', async ({ page }) => {
       await openPage(page);
       await tapInSight(page.getByTestId('act-kill'));
       await toEnd(page);
@@ -111,7 +138,7 @@ for (const [name, device] of Object.entries({ upright, sideways }))
       expect(middles.filter((y, i) => middles.findIndex((other) => Math.abs(other - y) < 4) === i)).toHaveLength(2);
       await tapInSight(page.getByTestId('open-menu'));
       await expect(page.getByTestId('menu')).toContainText(
-        'ShareExperimentsWorkbenchLegendAsk meModel-check this cluster',
+        /WorkbenchLegendAsk meMany runsExperimentsCheckersThis page.*Clean start$/,
       );
       await tapInSight(page.getByTestId('open-menu'));
       await expect(page.getByTestId('menu')).toHaveCount(0);
@@ -123,10 +150,12 @@ for (const [name, device] of Object.entries({ upright, sideways }))
       await tapInSight(page.getByTestId('observers-2'));
       await expect(running(page)).toHaveCount(5);
       await expect(page.getByTestId('menu')).toHaveCount(0);
-      for (const text of [/3 servers$/, '4 servers', 'Why five servers']) {
+      for (const count of [3, 4]) {
         await page.goBack();
-        await expect(page.locator('.header-title')).toContainText(text);
+        await expect(running(page)).toHaveCount(count);
       }
+      await page.goBack();
+      await expect(server(page, 'S5')).toHaveAttribute('data-life', 'down');
       await expect(running(page)).toHaveCount(4);
     });
   });

@@ -1,5 +1,5 @@
 import { sharedLink } from '../scripts/release/page';
-import { claim, openPage, openView, pressInHeader, server, showView, stepNumber, toEnd } from './ensemble-page';
+import { claim, openPage, openView, showLink, server, showView, stepNumber, toEnd } from './ensemble-page';
 import { expect, type Locator, type Page, test } from './test';
 
 const shownTab = (page: Page): Locator => openView(page).locator('.view-list').getByRole('tab', { selected: true });
@@ -30,7 +30,7 @@ test('the band goes through the views and the chapters, and a link keeps its vie
   expect(await stepNumber(page)).toBeLessThan(end);
 
   await page.keyboard.press('3');
-  await pressInHeader(page, 'open-share');
+  await showLink(page);
   const field = page.getByTestId('share-link');
   await expect(field).toHaveValue(/&view=logs$/);
   const link = await field.inputValue();

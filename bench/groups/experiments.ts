@@ -24,7 +24,7 @@ const nameOf = ({ id, variant }: ChartSpec): string => (variant === null ? id : 
 
 /** A screen that is idle once it shows, so all work of the page belongs to the chart. */
 const idleScreen = '#course';
-/** The menu More is there. */
+/** The header's menu is there. */
 const firstScreen = '';
 
 /** Measures every default chart in Node and on the page, and what remains of a chart's work and memory. */

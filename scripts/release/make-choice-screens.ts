@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { pressInHeader, showView } from '../../e2e/ensemble-page';
+import { pressInHeader, showLink, showView } from '../../e2e/ensemble-page';
 import { sheetNames } from '../../src/engine/contract/sheet-names';
 import { recorderIn } from './make-calls';
 import { characterKeysSwitch, readStorage, sharedLink, untilOpened } from './page';
@@ -88,7 +88,7 @@ async function turnOffReportParts(page: Page): Promise<Unseen> {
 async function chooseAddress(page: Page): Promise<Unseen> {
   await page.goto('/');
   await untilOpened(page);
-  await pressInHeader(page, 'open-share');
+  await showLink(page);
   await page.getByText('Public address', { exact: true }).click();
   await page.getByTestId('public-address').fill('https://pages.test/ensemble/');
   await page.getByRole('button', { name: 'Save the address' }).click();

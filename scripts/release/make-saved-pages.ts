@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
-import { pressInHeader } from '../../e2e/ensemble-page';
+import { pressInHeader, showLink } from '../../e2e/ensemble-page';
 import { contentsOfHtml } from './html-files';
 import { zippedLecture } from './make-pdf-lecture';
 import { compose } from './make-study';
@@ -41,7 +41,7 @@ const offerRun: Offer = async (page) => {
   await page.goto('/#scenario=raft-election');
   await untilOpened(page);
   for (const key of ['End', 'k', 'End']) await page.locator('body').press(key);
-  await pressInHeader(page, 'open-share');
+  await showLink(page);
   return {};
 };
 

@@ -1,7 +1,7 @@
 // Reads and fills the page in a browser, for `npm run release` and for the tests of what it writes.
 import { readFileSync } from 'node:fs';
 import type { Download, Locator, Page } from '@playwright/test';
-import { pressInHeader } from '../../e2e/ensemble-page';
+import { showLink } from '../../e2e/ensemble-page';
 import type { Message, Shows, Stored } from './samples';
 
 /** Opens an empty document on the origin of the page. It starts as a small file, because a route would empty the browser's cache. */
@@ -71,7 +71,7 @@ export function untilShown(page: Page, { playheads: [step = 0, second] }: Pick<S
 export const sharedLink = async (page: Page): Promise<string> => (await sharedAddress(page)).hash;
 
 export async function sharedAddress(page: Page): Promise<URL> {
-  await pressInHeader(page, 'open-share');
+  await showLink(page);
   const field = await page.getByTestId('share-link').elementHandle();
   await page.waitForFunction((input) => (input as HTMLInputElement).value.includes('#'), field);
   const link = await page.getByTestId('share-link').inputValue();

@@ -61,7 +61,7 @@ export const scenes: Readonly<Record<string, Scene>> = {
     await page.getByLabel('latency, one way, shortest, in ms').fill('150');
     await page.getByLabel('latency, one way, longest, in ms').fill('250');
     await page.getByTestId('network-hint').click();
-    await page.getByText('A cluster with 5 servers').first().waitFor();
+    await page.getByText('Your own cluster').waitFor();
     await page.keyboard.press('End');
   },
   async experiments(page) {

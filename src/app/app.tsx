@@ -1,6 +1,6 @@
 import { type JSX, useEffect } from 'react';
 import type { PageStore } from '../state/page/contract';
-import { hasRun } from '../state/page/routes';
+import { factsOf, hasRun } from '../state/page/routes';
 import { usePresenting } from '../state/page/talk/presenting';
 import { useDialogId, usePage } from '../state/page/use-page';
 import { IsKeyInHeader } from '../ui/caption/header-key';
@@ -76,6 +76,7 @@ function repeatClick(): void {
 function OpenDialog(): JSX.Element | null {
   const dialog = useDialogId();
   const isChart = usePage(({ where }) => where.route.screen === 'experiment');
+  const isCourse = usePage(({ where }) => factsOf(where.route).frame === 'course');
   // A chart has its own dialog for these, because the run behind it is hidden.
   if (isChart && (dialog === 'export' || dialog === 'share')) return null;
   switch (dialog) {
@@ -92,7 +93,7 @@ function OpenDialog(): JSX.Element | null {
     case 'export':
       return <ExportDialog />;
     case 'share':
-      return <ShareDialog />;
+      return isCourse ? <ShareDialog /> : <ExportDialog />;
     case 'lecture':
       return <AddToLecture />;
     case 'keys':

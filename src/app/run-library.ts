@@ -1,4 +1,6 @@
 import type { LanguageTag } from '../engine/i18n/languages';
+import { packages } from '../protocols/packages';
+import { cleanStart } from '../state/page/clean-start';
 import type { Workshop } from '../state/page/compare/second-run';
 import type { PageStore } from '../state/page/contract';
 import { currentState } from '../state/page/current-run';
@@ -11,7 +13,7 @@ import { lateData } from '../ui/late/late';
 import { loadBuilt } from './built/load-built';
 import { loadVisit } from './load-visit';
 import { protocolTabs } from './protocol-tabs';
-import { loadProtocols } from './registry';
+import { loadedRegistry, loadProtocols } from './registry';
 
 let lastChoice: RunChoice | null = null;
 let opening = Promise.resolve();
@@ -40,6 +42,9 @@ async function loadAndOpen(page: PageStore, choice: RunChoice): Promise<void> {
 
 /** Downloads what a choice needs, and returns the function that opens it. */
 async function load(page: PageStore, choice: RunChoice): Promise<() => void> {
+  if (choice.kind === 'first')
+    return () =>
+      cleanStart(page, packages[0].firstScenario, { registry: loadedRegistry(), clock: browserClock(window) });
   if (choice.kind === 'cluster') {
     const { resize } = await import('../state/page/resize');
     return () => resize(page, choice.change);

@@ -7,7 +7,6 @@ import { usePresenting } from '../../state/page/talk/presenting';
 import { useNavigate } from '../../state/page/use-page';
 import { chartRoute } from '../../ui/chart/chart-route';
 import { Button, Select } from '../../ui/controls';
-import type { HeaderTool } from '../../ui/header/tools';
 import { useMeasures } from '../../ui/layout/measures';
 import { Cover } from '../../ui/modal/cover';
 import './experiments.css';
@@ -22,19 +21,11 @@ interface ExperimentFrameProps {
   readonly below?: ReactNode;
   /** The variants of the current item. */
   readonly tabs?: ReactNode;
-  readonly tools?: readonly HeaderTool[];
   readonly children: ReactNode;
 }
 
 /** What the five experiments and the table of costs share: the headline, and the list that leads to the others. */
-export function ExperimentFrame({
-  current,
-  headline,
-  below,
-  tabs,
-  tools = [],
-  children,
-}: ExperimentFrameProps): JSX.Element {
+export function ExperimentFrame({ current, headline, below, tabs, children }: ExperimentFrameProps): JSX.Element {
   const t = useWords();
   const navigate = useNavigate();
   const isPresenting = usePresenting(({ isOn }) => isOn);
@@ -58,7 +49,6 @@ export function ExperimentFrame({
     <Cover
       id={current === 'costs' ? costsId : 'overview-experiment'}
       label={current === 'costs' ? say(current) : label}
-      tools={tools}
       choices={
         isFolded && (
           <>

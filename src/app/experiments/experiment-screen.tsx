@@ -5,7 +5,7 @@ import { loadExperimentTexts } from '../../engine/i18n/load-experiment-texts';
 import { useWords } from '../../engine/i18n/use-words';
 import type { PageStore } from '../../state/page/contract';
 import type { RouteTo } from '../../state/page/route';
-import { useDialogId, useNavigate, useOpenDialog, usePageStore } from '../../state/page/use-page';
+import { useDialogId, useNavigate, usePageStore } from '../../state/page/use-page';
 import { chartRoute, specAt } from '../../ui/chart/chart-route';
 import { DotChart } from '../../ui/chart/dot-chart';
 import { loadChart } from '../../ui/chart/load-chart';
@@ -38,7 +38,6 @@ function Chart({ spec }: { readonly spec: ChartSpec }): JSX.Element {
   const t = useWords();
   const page = usePageStore();
   const navigate = useNavigate();
-  const openDialog = useOpenDialog();
   const dialog = useDialogId();
   const { id } = spec;
   const [attempt, setAttempt] = useState(0);
@@ -75,7 +74,6 @@ function Chart({ spec }: { readonly spec: ChartSpec }): JSX.Element {
             />
           )
         }
-        tools={[{ id: 'open-share', label: t('story.share'), isInMenu: true, act: () => openDialog('share') }]}
       >
         {hasFailed && (
           <Notice tone="error">

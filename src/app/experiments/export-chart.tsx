@@ -18,7 +18,7 @@ interface ExportChartProps {
   readonly drawn: DrawnChart | null;
 }
 
-/** The files and the link of a chart. While a chart shows, this replaces the dialogs Export and Share of the run. */
+/** The files and the link of a chart. While a chart shows, this replaces the dialog Export of the run. */
 export function ExportChart({ spec, drawn }: ExportChartProps): JSX.Element {
   const t = useWords();
   const base = useLinkBase();

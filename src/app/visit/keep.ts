@@ -5,6 +5,7 @@ import type { PageStore, Whereabouts } from '../../state/page/contract';
 import { currentState } from '../../state/page/current-run';
 import type { LeftRun } from '../../state/page/left-runs';
 import type { Memory } from '../../state/page/memory';
+import { wasOnlyTried } from '../../state/page/tried-clusters';
 import type { Player } from '../../state/player/contract';
 import { runName } from '../../state/player/story/run-name';
 import { unsaved } from '../../state/player/unsaved';
@@ -102,9 +103,10 @@ const resumers = new WeakMap<LeftRun, () => void>();
 /** A run to which the user returns keeps its record. Otherwise each click on a tab would add a copy to the saved runs. */
 function changeRecord(page: PageStore, before: Whereabouts): void {
   const { leftRuns, where, first } = page.getState();
-  const resume = runs.startAnother();
-  if (isSameRun(where.scenario, before.scenario)) return;
+  if (isSameRun(where.scenario, before.scenario)) return void runs.startAnother();
   const [left, back] = [leftRuns.of(before.scenario), leftRuns.of(where.scenario)];
+  if (left !== null && wasOnlyTried(left, where.scenario)) runs.discard();
+  const resume = runs.startAnother();
   if (left !== null) resumers.set(left, resume);
   // Undo can lead to an earlier state of that run, which must not replace the saved one.
   const isAsLeft =

@@ -45,6 +45,8 @@ export interface RunStore {
    * overwrites nothing if somebody has opened it since.
    */
   startAnother(): () => void;
+  /** Deletes the record of the current run, unless another tab has taken it. */
+  discard(): void;
   /** All other runs, newest first. The work of the user comes before the runs that were only looked at. */
   earlier(): Stored<readonly EarlierRun[]>;
   read(id: string): Stored<SavedRun>;
@@ -99,6 +101,7 @@ export function runStore(ports: StorePorts): RunStore {
         if (id !== null && !owner.taken.includes(id, taken.length)) ownAtOnce(ports, owner, id);
       };
     },
+    discard: () => void orTrouble(() => discard(ports, owner)),
     earlier: () => orTrouble(() => earlier(ports, owner)),
     read: (id) => orTrouble(() => read(ports, id)),
     take: (id, show) => take(ports, owner, id, show).catch(troubleOf),
@@ -181,6 +184,12 @@ function save(ports: StorePorts, owner: Owner, run: SavedRun, title: string): St
   if (owner.id === null || isMoved) beginRecord(ports, owner, record);
   else ports.shelf.write(runKey(owner.id), record);
   return stored(null, isMoved ? [{ id: 'sharing.storage.remark.moved', values: {} }] : []);
+}
+
+function discard(ports: StorePorts, { id, writer, isTaking }: Owner): Stored<null> {
+  // While it takes an earlier run, the page owns the record of that one.
+  if (id !== null && !isTaking && isWriter(ports, id, writer)) removeRun(ports.shelf, id);
+  return stored(null);
 }
 
 /** Whether this page still owns the record. */

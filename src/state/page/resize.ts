@@ -6,6 +6,7 @@ import type { Workshop } from './compare/second-run';
 import type { PageStore } from './contract';
 import { playFromStart } from './open-and-play';
 import { playAlone } from './open-tab';
+import { triedClusters } from './tried-clusters';
 
 /** Plays a healthy cluster like that of the run, with this change. It is a new run, so Back returns to the old one. */
 export const resize = (page: PageStore, change: ClusterChange): void => playChanged(page, firstOf(page), change);
@@ -30,6 +31,7 @@ function firstOf(page: PageStore): Cluster {
 function playChanged(page: PageStore, cluster: Cluster, change: ClusterChange): void {
   page.getState().moveOn((first) => {
     playFromStart(first, resizedCluster(cluster, change));
+    triedClusters.add(first.getState().scenario);
     return {};
   });
 }

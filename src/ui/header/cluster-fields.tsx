@@ -9,15 +9,17 @@ import { usePageStore, usePair } from '../../state/page/use-page';
 import { usePlayer } from '../../state/player/use-player';
 import { RunLibraryContext, useOpenTab, useTabRuns } from '../hooks/run-library';
 import { useStoryMeasures } from '../layout/use-story';
+import { useReset } from './reset-button';
 import './cluster-fields.css';
 
-/** The size and the variant of the cluster, Start over, and Edit the start. */
+/** The size and the variant of the cluster, Reset, and Edit the start. */
 export function ClusterFields({ close }: { close(): void }): JSX.Element {
   const t = useWords();
   const page = usePageStore();
   const { whenOpened } = use(RunLibraryContext);
   const tab = useOpenTab();
   const isPair = usePair((pair) => pair !== null);
+  const reset = useReset();
   const actOnRun = async (act: () => void): Promise<void> => {
     close();
     // The user means the run that they have chosen last, which may still be loading.
@@ -31,6 +33,19 @@ export function ClusterFields({ close }: { close(): void }): JSX.Element {
       {!isPair && <SizingRows close={close} />}
       {tab && tab.variants.length > 0 && <Variants tab={tab} close={close} />}
       <div className="menu-row">
+        {reset && (
+          <button
+            type="button"
+            title={t('story.cluster.reset.hint')}
+            data-testid="reset-cluster"
+            onClick={() => {
+              close();
+              reset();
+            }}
+          >
+            {t('story.cluster.reset')}
+          </button>
+        )}
         <button type="button" data-testid="start-over" onClick={() => actOnRun(() => startOver(page))}>
           {t('story.startOver')}
         </button>

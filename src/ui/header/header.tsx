@@ -4,12 +4,12 @@ import type { Section } from '../../state/page/routes';
 import { useOpenDialog } from '../../state/page/use-page';
 import { NoticeLine, useIsNoticed } from '../caption/notice-line';
 import { buttonClass } from '../controls';
-import { Logo } from './logo';
+import { LogoButton } from './logo';
 import { MoreMenu } from './more-menu';
 import { passFocus } from './pass-focus';
 import { ProtocolTabs } from './protocol-tabs';
 import { allSections, SectionLink, Sections, useSection } from './sections';
-import { type HeaderTool, ToolButtons, usePreferenceTools } from './tools';
+import { type HeaderTool, ToolButtons } from './tools';
 import { type HeaderRoom, useHeaderRoom } from './use-header-room';
 import './header.css';
 import './header-phone.css';
@@ -17,19 +17,22 @@ import './header-phone.css';
 interface HeaderProps {
   /** The tabs of the section. They begin the page below the header, and scroll away with it. */
   readonly children?: ReactNode;
-  /** Buttons after the tabs of the section, or else in the header. More has those that do not fit. */
+  /** Buttons after the tabs of the section, or else in the header. The menu has those that do not fit. */
   readonly tools?: readonly HeaderTool[];
   /** More buttons for that menu. */
   readonly menuButtons?: ReactNode;
   /** The way back. It replaces the logo. */
   readonly link?: ReactNode;
-  /** The menus of a run. With them, the header lies in the room that the run's layout leaves free. Otherwise it sticks to the page. */
-  readonly run?: ReactNode;
+  /**
+   * The menus of a run, in the row or in a line below it. With them, the header lies in the room that the run's layout leaves free.
+   * Otherwise it sticks to the page.
+   */
+  readonly run?: Readonly<Partial<Record<'inRow' | 'line', ReactNode>>>;
   /** The screen has a place of its own for notices. */
   readonly hidesNotices?: boolean;
 }
 
-/** The one row above every screen: the protocols, the run or the way to it, the sections, the search and More. */
+/** The one row above every screen: the protocols, the way to the run, the sections, the search and the menu. */
 export function Header(props: HeaderProps): JSX.Element {
   const { children, tools = [], menuButtons, link, run, hidesNotices } = props;
   const t = useWords();
@@ -37,17 +40,17 @@ export function Header(props: HeaderProps): JSX.Element {
   const room = useHeaderRoom(Boolean(link));
   const { isPhone, isWide, hasTabs, hasBottomBar } = room;
   const isNoticed = useIsNoticed() && !hidesNotices;
-  const [language, theme] = usePreferenceTools();
   const buttons = isWide && (run || !isPhone) ? tools.filter(({ isInMenu }) => !isInMenu) : [];
   const linked = linkedSections(room, section, Boolean(link));
   const leadsBack = section !== 'play' && !linked.includes('play');
+  const hasLogo = !link && !(isPhone && (run || leadsBack));
   return (
-    <header className={run ? 'header is-above-run' : 'header'}>
-      <div className="header-main" data-wide={isWide || undefined} ref={passFocus}>
+    <header className={run ? 'header is-above-run' : 'header'} data-tabs={hasTabs || undefined} ref={passFocus}>
+      <div className="header-main" data-wide={isWide || undefined}>
         <div className="header-start">
-          {link || (!(isPhone && (run || leadsBack)) && <Logo />)}
+          {hasLogo ? <LogoButton /> : link}
           {hasTabs && <ProtocolTabs className="tabs protocol-tabs" />}
-          {run}
+          {run?.inRow}
           {leadsBack && (
             <SectionLink section="play" className={buttonClass('plain', 'header-back')}>
               {t('story.header.back')}
@@ -58,16 +61,18 @@ export function Header(props: HeaderProps): JSX.Element {
         <Sections shown={linked} canBeBar={hasBottomBar || !isWide} />
         <div className="header-end">
           <SearchButton />
-          {isWide && <ToolButtons tools={children ? [language] : [language, ...buttons]} />}
+          {!children && buttons.length > 0 && <ToolButtons tools={buttons} />}
           <MoreMenu
             tools={tools.filter((tool) => !buttons.includes(tool))}
             sections={allSections.filter((each) => !linked.includes(each) && !(each === 'play' && (run || leadsBack)))}
-            preferences={isWide ? [theme] : [language, theme]}
+            isAboutRun={run !== undefined}
+            offersCleanStart={!hasLogo}
           >
             {menuButtons}
           </MoreMenu>
         </div>
       </div>
+      {run?.line}
       {children && (
         <div className="header-section">
           {children}
@@ -78,7 +83,7 @@ export function Header(props: HeaderProps): JSX.Element {
   );
 }
 
-/** The sections that have a link outside More. */
+/** The sections that have a link outside the menu. */
 function linkedSections({ hasBottomBar, isWide }: HeaderRoom, current: Section, hasLink: boolean): readonly Section[] {
   if (hasBottomBar) return allSections;
   // Check comes first, so that the others keep their places.

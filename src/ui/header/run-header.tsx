@@ -1,10 +1,12 @@
 import type { JSX } from 'react';
 import { useWords } from '../../engine/i18n/use-words';
 import { usePage, usePair } from '../../state/page/use-page';
+import { useAsked } from '../caption/asking';
 import { useWayBack } from '../hooks/use-way-back';
 import { useStoryMeasures } from '../layout/use-story';
 import { useAddOns } from '../views/add-ons';
 import { Header } from './header';
+import { ResetButton } from './reset-button';
 import { ClusterMenu, RunMenu } from './run-menu';
 import { useHeaderRoom } from './use-header-room';
 import { useRunTools } from './use-run-tools';
@@ -24,15 +26,24 @@ function PlayHeader(): JSX.Element {
   const isPair = usePair((pair) => pair !== null) && !isWorkbench;
   const tools = useRunTools({ isPhone, isPair });
   const Tools = useAddOns()?.Tools;
+  const isAsked = useAsked() !== null;
+  const isAboveHeadline = !isPhone && !isPair;
   const menus = (
     <>
       <RunMenu room={room} isPair={isPair} />
-      {isWide && <ClusterMenu kind={isPhone ? 'quiet' : 'plain'} />}
+      {isWide && <ClusterMenu room={room} isPair={isPair} />}
     </>
+  );
+  // A question of the user takes this line.
+  const line = !isAsked && (
+    <div className="run-line">
+      {menus}
+      <ResetButton />
+    </div>
   );
   return (
     <Header
-      run={menus}
+      run={isAboveHeadline ? { line } : { inRow: menus }}
       link={back}
       tools={tools}
       menuButtons={isPhone && !isPair && Tools && <Tools />}

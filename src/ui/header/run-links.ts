@@ -1,5 +1,5 @@
 import { createStore } from 'zustand/vanilla';
 import type { HeaderTool } from './tools';
 
-/** What a feature offers about the run. A laptop shows it above the arcs, unless it belongs into More. */
+/** What a feature offers about the run. A laptop shows it above the arcs, and a phone in the menu. */
 export const runLinks = createStore<readonly HeaderTool[]>()(() => []);

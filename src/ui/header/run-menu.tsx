@@ -1,12 +1,13 @@
 import { Fragment, type JSX } from 'react';
 import { useWords } from '../../engine/i18n/use-words';
+import { resizedId } from '../../engine/runs/resized-id';
 import { usePlayer } from '../../state/player/use-player';
 import { useProtocolName } from '../caption/protocol-name';
-import type { ButtonKind } from '../controls';
 import { useOpenTab } from '../hooks/run-library';
 import { late } from '../late/late';
 import { MenuButton } from './menu-button';
 import { ProtocolTabs } from './protocol-tabs';
+import { useClusterName, useMembers } from './use-cluster-name';
 import type { HeaderRoom } from './use-header-room';
 
 const RunList = late(async () => (await import('./run-list')).RunList, Fragment);
@@ -27,7 +28,13 @@ export function RunMenu({ room: { hasTabs, isWide, isPhone }, isPair }: RunMenuP
   const { name } = useProtocolName();
   const tab = useOpenTab();
   const ownTitle = usePlayer((state) => state.title);
-  const title = isPair ? t('story.runs.choose') : ownTitle || name;
+  const id = usePlayer(({ scenario }) => scenario.id);
+  const cluster = useClusterName();
+  // The title of such a run only repeats what Cluster says.
+  const ofResized = isWide ? t('story.runs.resized') : cluster;
+  const title = isPair ? t('story.runs.choose') : id === resizedId ? ofResized : ownTitle || name;
+  // On a phone, the protocol alone stands for its first run.
+  const hasTitle = isWide || isPair || id !== tab?.healthyRun;
   const menu = (close: () => void): JSX.Element => (
     <section className="header-menu run-menu">
       {!hasTabs && <ProtocolTabs className="menu-row" onOpened={close} />}
@@ -38,6 +45,7 @@ export function RunMenu({ room: { hasTabs, isWide, isPhone }, isPair }: RunMenuP
   );
   return (
     <MenuButton
+      kind="quiet"
       className="run-title has-arrow"
       title={title}
       data-testid="open-runs"
@@ -47,13 +55,17 @@ export function RunMenu({ room: { hasTabs, isWide, isPhone }, isPair }: RunMenuP
       <strong className="header-name" data-repeated={title.startsWith(name) || undefined}>
         <span>{isPhone && tab && name.length > longestPhoneName ? tab.name : name}</span>
       </strong>{' '}
-      <span className="header-title">{title}</span>
+      {hasTitle && <span className="header-title">{title}</span>}
     </MenuButton>
   );
 }
 
-export function ClusterMenu({ kind }: { readonly kind: ButtonKind }): JSX.Element {
-  const name = useWords()('story.header.cluster');
+/** It is named after what the cluster has. A phone names the network on the stage, and two runs can have different clusters. */
+export function ClusterMenu({ room: { isPhone }, isPair }: RunMenuProps): JSX.Element {
+  const t = useWords();
+  const name = t('story.header.cluster');
+  const [members, whole] = [useMembers(), useClusterName()];
+  const content = isPhone ? members : whole;
   const menu = (close: () => void): JSX.Element => (
     <section className="header-menu cluster-menu">
       <ClusterFields close={close}>
@@ -62,8 +74,15 @@ export function ClusterMenu({ kind }: { readonly kind: ButtonKind }): JSX.Elemen
     </section>
   );
   return (
-    <MenuButton kind={kind} className="header-cluster has-arrow" data-testid="open-cluster" menuName={name} menu={menu}>
-      {name}
+    <MenuButton
+      kind="quiet"
+      className="header-cluster has-arrow"
+      title={name}
+      data-testid="open-cluster"
+      menuName={name}
+      menu={menu}
+    >
+      <span>{isPair ? name : content}</span>
     </MenuButton>
   );
 }

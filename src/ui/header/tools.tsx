@@ -11,7 +11,7 @@ export interface HeaderTool {
   readonly id: string;
   readonly label: string;
   readonly kind?: ButtonKind;
-  /** It is in More even if the header has room for it. */
+  /** It is in the menu even if the header has room for it. */
   readonly isInMenu?: boolean;
   readonly attributes?: ComponentProps<'button'>;
   act(): void;

@@ -9,7 +9,7 @@ import { IsKeyInHeader, requestKey } from '../caption/header-key';
 import { runLinks } from './run-links';
 import type { HeaderTool } from './tools';
 
-/** The buttons in the header of Play, and the entries of More. */
+/** The buttons in the header of Play, and the menu's entries about the run. */
 export function useRunTools({
   isPhone,
   isPair,
@@ -19,9 +19,8 @@ export function useRunTools({
   const isEditing = usePage(({ editing }) => editing !== null);
   const isWorkbench = usePage((state) => state.isWorkbench);
   const setWorkbench = usePage((state) => state.setWorkbench);
-  const navigate = useNavigate();
   const bandTools = useBandTools();
-  const links = useStore(runLinks).filter(({ isInMenu }) => isInMenu || isPhone);
+  const links = useStore(runLinks);
   const usual: readonly HeaderTool[] = [
     { id: 'present', label: t('story.present'), act: () => presenting.begin(Date.now()) },
     {
@@ -39,12 +38,6 @@ export function useRunTools({
   };
   const entries: readonly HeaderTool[] = [
     ...(isEditing ? usual : []),
-    { id: 'open-share', label: t('story.share'), act: () => open('share') },
-    {
-      id: 'open-experiments',
-      label: t('app.screen.experiment'),
-      act: () => navigate({ screen: 'experiment', words: 'experiment=raft-timeouts' }),
-    },
     {
       id: 'workbench',
       label: t('story.workbench'),
@@ -53,7 +46,7 @@ export function useRunTools({
     },
     ...(use(IsKeyInHeader) ? [{ id: 'open-key', label: t('story.key'), act: requestKey }] : []),
     ...(isPhone && !isPair ? bandTools : []),
-    ...links,
+    ...(isPhone ? links : []),
   ];
   return [...(isEditing ? [add] : usual), ...entries.map((tool) => ({ ...tool, isInMenu: true }))];
 }

@@ -9,14 +9,16 @@ import { Button } from '../controls';
 import { useOpenTab } from '../hooks/run-library';
 import { useLayout } from '../layout/use-layout';
 import { useBanner, usePlayedRules } from '../stage/rules-off';
+import { ResetButton } from './reset-button';
 import { runLinks } from './run-links';
+import { useConditions } from './use-cluster-name';
 import { useHeaderRoom } from './use-header-room';
 import './variant-line.css';
 
 /** In units. With less room for the arcs, the line would cover the cards. */
 const leastHeight = 24;
 
-/** Above the arcs: how the run differs from the protocol that the header names. A projector has that in its caption. */
+/** Above the arcs: how the run differs from the protocol that the header names, and on a phone its network. A projector has that in its caption. */
 export function VariantLine(): JSX.Element | null {
   const t = useWords();
   const { kind, boxes, stage } = useLayout();
@@ -26,9 +28,10 @@ export function VariantLine(): JSX.Element | null {
   const { protocol, sizing } = usePlayer((state) => state.entry);
   const setup = usePlayer((state) => currentTrace(state).setup);
   const isNamed = useOpenTab()?.protocols[0] === protocol.id || !hasTabs;
-  const links = useStore(runLinks).filter(({ isInMenu }) => !isInMenu && !isPhone);
+  const links = useStore(runLinks).filter(() => !isPhone);
+  const conditions = useConditions();
   const switches = (sizing?.switches ?? []).filter(({ isOn }) => isOn(setup)).map(({ labelId }) => t(labelId));
-  const text = [isNamed ? '' : name, variant, ...switches].filter(Boolean).join(' · ');
+  const text = [isNamed ? '' : name, variant, ...switches, isPhone && conditions].filter(Boolean).join(' · ');
   // On a phone, a callout needs this place.
   const isCovered = usePlayer((state) => isPhone && shownCause(state) !== undefined);
   if (isCovered || kind === 'projector' || boxes.messages.height < leastHeight) return null;
@@ -37,6 +40,7 @@ export function VariantLine(): JSX.Element | null {
   return (
     <div className="variant-line" style={belowBanner}>
       {text && <span data-testid="variant">{text}</span>}
+      {isPhone && <ResetButton />}
       {links.map(({ id, label, act }) => (
         <Button key={id} kind="quiet" data-testid={id} onClick={() => act()}>
           {label} <span aria-hidden="true">›</span>

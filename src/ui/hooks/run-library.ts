@@ -8,6 +8,8 @@ import { usePage } from '../../state/page/use-page';
 import { useRun } from '../../state/player/use-player';
 
 export type RunChoice =
+  /** A clean start. */
+  | { readonly kind: 'first' }
   | { readonly kind: 'tab'; readonly tab: ProtocolTab }
   | { readonly kind: 'cluster'; readonly change: ClusterChange }
   /** A `variant` keeps the network that the user has set. */

@@ -4,7 +4,7 @@ import { usePresenting } from '../../state/page/talk/presenting';
 import { usePage } from '../../state/page/use-page';
 import { Button } from '../controls';
 import { showModal } from '../controls/show-modal';
-import { Logo } from '../header/logo';
+import { LogoButton } from '../header/logo';
 import { ToolButtons, usePreferenceTools } from '../header/tools';
 import { useMeasures } from '../layout/measures';
 import './find-field.css';
@@ -50,7 +50,7 @@ export function FindDialog({ id, title, children, onClose }: FindDialogProps): J
       }}
     >
       <header className="find-head">
-        <Logo />
+        <LogoButton />
         <ToolButtons tools={[language]} />
         <Button
           kind="quiet"

@@ -53,24 +53,19 @@ export function RunLine({ start, isPresenting }: RunLineProps): null {
   useDeciding(start, isAsking ? trace : null, isLinked ? patience : glance, idleMs);
   const isPast = usePlayer(({ step }) => decided?.type === 'decided' && step >= decided.step);
   const [rule] = trace.setup.rulesOff;
-  // The checker has no model of a protocol that extends another. An answer must not replace a button under the finger.
-  const isOffered = cluster.entry.replaces === undefined && !isAsking && !isPast;
   const count = trace.setup.rulesOff.length;
   useEffect(() => {
     if (!isShown) return;
-    const linkTo = (dialog: 'decided' | 'cluster'): HeaderTool => ({
-      id: `${dialog}-line`,
-      label: t(`check.show.${dialog}`),
-      isInMenu: dialog === 'cluster',
-      act: () => page.getState().navigate(checkRoute(checkDialogs[dialog])),
-    });
-    const links = isPast ? [linkTo('decided')] : [];
+    const showDecision = (): void => page.getState().navigate(checkRoute(checkDialogs.decided));
+    const links: HeaderTool[] = isPast
+      ? [{ id: 'decided-line', label: t('check.show.decided'), act: showDecision }]
+      : [];
     if (rule !== undefined) {
       const label = `${t('check.rulesOff', { count })} ${t('check.show.rule')}`;
       links.push({ id: 'what-breaks', label, act: () => openCheck(page, cluster.setup, rule) });
-    } else if (isOffered) links.push(linkTo('cluster'));
+    }
     runLinks.setState(links, true);
     return () => runLinks.setState([], true);
-  }, [page, t, isShown, isPast, isOffered, cluster, rule, count]);
+  }, [page, t, isShown, isPast, cluster, rule, count]);
   return null;
 }

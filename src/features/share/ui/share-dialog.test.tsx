@@ -3,7 +3,8 @@ import type { PageStore } from '../../../state/page/contract';
 import { createPage } from '../../../state/page/create-page';
 import { playerOf } from '../../../state/player/player-fixture';
 import { markupIn } from '../../../ui/page/page-fixture';
-import { Made, ShareDialog } from './share-dialog';
+import { Made } from './export/link-panel';
+import { ShareDialog } from './share-dialog';
 
 let page: PageStore;
 

@@ -3,7 +3,7 @@ import { useWords } from '../../../../engine/i18n/use-words';
 import { currentTrace } from '../../../../engine/runs/selectors';
 import { momentsIn } from '../../../../state/page/compare/lock-step';
 import { showsCrashPanel } from '../../../../state/page/crash-panel';
-import { usePage, usePageStore } from '../../../../state/page/use-page';
+import { useDialogId, useOpenDialog, usePage, usePageStore } from '../../../../state/page/use-page';
 import type { PlayerState } from '../../../../state/player/contract';
 import { usePlayerStore } from '../../../../state/player/use-player';
 import { isViewOpenOn, useShownView } from '../../../../ui/band/shown-view';
@@ -13,6 +13,7 @@ import { shownTheme } from '../../../../ui/hooks/preferences';
 import type { SharePorts } from '../ports';
 import { ExportPanel } from './export-panel';
 import { type ExportChoice, exportChoices } from './kinds';
+import { LinkPanel } from './link-panel';
 import { PicturePanel } from './picture-panel';
 import { firstOwnAct } from './report-options';
 import { ReportPanel } from './report-panel';
@@ -21,6 +22,11 @@ import { storedParts } from './stored-parts';
 import { type Exporter, useExport } from './use-export';
 import './export-dialog.css';
 
+type Tab = ExportChoice | 'link';
+
+const tabs: readonly Tab[] = [...(Object.keys(exportChoices) as ExportChoice[]), 'link'];
+
+/** As the dialog `share`, it opens with the link. */
 export function ExportDialog({ ports }: { readonly ports: SharePorts }): JSX.Element {
   const t = useWords();
   const player = usePlayerStore();
@@ -28,7 +34,8 @@ export function ExportDialog({ ports }: { readonly ports: SharePorts }): JSX.Ele
   const page = usePageStore();
   const view = showsCrashPanel(page) ? 'crash-points' : isViewOpenOn(page) ? shown : 'none';
   const isAboutRule = usePage(({ where: { pair } }) => pair !== null && momentsIn(pair).length > 0);
-  const [choice, choose] = useState<ExportChoice>('report');
+  const [choice, choose] = useState<Tab>(useDialogId() === 'share' ? 'link' : 'report');
+  const open = useOpenDialog();
   const [atFirst] = useState(() => settingsAtFirst(player.getState(), view));
   const [changes, setChanges] = useState<Partial<ExportSettings>>({});
   // A reader wants to see what the user did. A program needs the whole run.
@@ -42,12 +49,19 @@ export function ExportDialog({ ports }: { readonly ports: SharePorts }): JSX.Ele
   };
   // Enter prints the report.
   useEffect(() => document.querySelector<HTMLElement>('[data-testid=export-print]')?.focus(), []);
+  const toLecture = (
+    <Button data-testid="share-to-lecture" onClick={() => open('lecture')}>
+      {t('story.addToLecture')}
+    </Button>
+  );
+  // An export that is in progress keeps its button to cancel.
+  const footer = choice === 'link' && exporter.state.type !== 'busy' ? toLecture : <ExportFooter exporter={exporter} />;
   return (
-    <Dialog id="export" title={t('export.title')} footer={<ExportFooter exporter={exporter} />}>
+    <Dialog id="export" title={t('export.title')} footer={footer}>
       <Tabs
         label={t('export.title')}
         value={choice}
-        values={(Object.keys(exportChoices) as ExportChoice[]).filter((each) => each !== 'handout' || isAboutRule)}
+        values={tabs.filter((each) => each !== 'handout' || isAboutRule)}
         panelId="export-panel"
         say={(each) => t(`export.choice.${each}`)}
         choose={choose}
@@ -56,7 +70,8 @@ export function ExportDialog({ ports }: { readonly ports: SharePorts }): JSX.Ele
       <div id="export-panel" className="export-panel" role="tabpanel" aria-label={t(`export.choice.${choice}`)}>
         {choice === 'report' && <ReportPanel {...panel} />}
         {choice === 'picture' && <PicturePanel {...panel} />}
-        {choice !== 'report' && choice !== 'picture' && <ExportPanel choice={choice} {...panel} />}
+        {choice === 'link' && <LinkPanel ports={ports} />}
+        {choice !== 'report' && choice !== 'picture' && choice !== 'link' && <ExportPanel choice={choice} {...panel} />}
       </div>
     </Dialog>
   );

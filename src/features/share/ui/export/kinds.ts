@@ -1,6 +1,6 @@
 import type { RunFormat } from '../../../../engine/trace-formats/write-run';
 
-/** The tabs of the dialog: their formats, those behind “More formats”, and their settings for pictures. */
+/** The tabs of the dialog that make a file: their formats, those behind “More formats”, and their settings for pictures. */
 export const exportChoices = {
   report: { main: ['html', 'markdown'], more: [], looks: [] },
   steps: {

@@ -151,7 +151,7 @@ test('the end of a run leads to the checker, and a missing rule is on again in t
   await page.goto('/#scenario=main-book');
   await expect(page.getByTestId('story')).toContainText('Three-phase commit');
   await page.keyboard.press('End');
-  await pressInHeader(page, 'cluster-line');
+  await pressInHeader(page, 'open-check');
   await expect(page.getByRole('dialog').getByTestId('check-rule')).toContainText(
     'before it answers. (Skeen’s variant)',
   );

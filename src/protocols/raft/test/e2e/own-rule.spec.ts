@@ -1,5 +1,5 @@
 import { violationsIn } from '../../../../../e2e/accessibility';
-import { openPage, pressInHeader } from '../../../../../e2e/ensemble-page';
+import { openPage, pressInHeader, showLink } from '../../../../../e2e/ensemble-page';
 import { expect, test } from '../../../../../e2e/test';
 import { drop } from '../../../../../scripts/release/page';
 import { packLecture } from '../../../../features/lecture/model/lecture-link';
@@ -30,7 +30,7 @@ test('a student lets the longer log win, loses an entry, mends the rule and send
   await page.keyboard.press('End');
   await expect(page.getByText(/was committed, but/).first()).toBeVisible();
   await expect(page.getByTestId('over')).toContainText(/In step \d+: Your rule lets S\d vote for S\d\. Raft refuses/);
-  await pressInHeader(page, 'open-share');
+  await showLink(page);
   await expect(page.getByTestId('share-link')).toHaveValue(/#/);
   const link = await page.getByTestId('share-link').inputValue();
   await page.keyboard.press('Escape');

@@ -1,4 +1,4 @@
-import { openPage, pressInHeader, server } from '../../../../../e2e/ensemble-page';
+import { openPage, pressInHeader, server, showLink } from '../../../../../e2e/ensemble-page';
 import { expect, test } from '../../../../../e2e/test';
 
 const figure7 = `log index 1 2 3 4 5 6 7 8 9 10 11 12
@@ -26,7 +26,7 @@ test('a lecturer pastes figure 7, corrects a log, and presents its link', async 
   await page.getByLabel('One entry in a message').check();
   await page.getByRole('button', { name: 'Done' }).click();
 
-  await pressInHeader(page, 'open-share');
+  await showLink(page);
   await expect(page.getByTestId('share-link')).toHaveValue(/#/);
   const link = await page.getByTestId('share-link').inputValue();
   await page.goto('about:blank');

@@ -1,6 +1,6 @@
 import { writeFile } from 'node:fs/promises';
 import { violationsIn } from '../../../../../e2e/accessibility';
-import { openFile, openPage, pressInHeader, server, showView } from '../../../../../e2e/ensemble-page';
+import { openFile, openPage, server, showLink, showView } from '../../../../../e2e/ensemble-page';
 import { tapInSight, upright } from '../../../../../e2e/phones';
 import { expect, test } from '../../../../../e2e/test';
 
@@ -77,7 +77,7 @@ test('a newcomer changes the tree, lets a lock expire, and sends that as a link'
   const keys = await page.evaluate(() => Object.keys(localStorage));
   expect(keys.filter((key) => key.startsWith('ensemble.run:'))).toHaveLength(1);
 
-  await pressInHeader(page, 'open-share');
+  await showLink(page);
   await expect(page.getByTestId('share-link')).toHaveValue(/#/);
   const other = await browser.newPage({ reducedMotion: 'reduce' });
   await other.goto(await page.getByTestId('share-link').inputValue());
