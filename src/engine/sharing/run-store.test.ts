@@ -98,20 +98,6 @@ describe('a tab', () => {
     expect(await titles(store)).toEqual(others);
   });
 
-  it('discards its own record, but never one that it takes from the list', async () => {
-    const { store } = browser(false).tab();
-    store.save(runOf(10), 'kept');
-    store.startAnother();
-    store.save(runOf(20), 'tried');
-    store.discard();
-    store.startAnother();
-    expect(await titles(store)).toEqual(['kept']);
-    const [{ id }] = await contentOf(store.earlier());
-    await store.take(id, store.discard);
-    store.startAnother();
-    expect(await titles(store)).toEqual(['kept']);
-  });
-
   it('restores its own run after a reload', async () => {
     const { tab, closes } = browser();
     const [one, two] = [tab(), tab()];

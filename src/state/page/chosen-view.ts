@@ -37,6 +37,9 @@ export function chooseView(view: ViewName | null, entry: ProtocolEntry, source: 
   store.setState({ view, source, replacesMain: entry.mainView !== undefined, ofRun: null });
 }
 
+/** Returns to the view of a first visit, also in later ones. */
+export const forgetView = (): void => store.setState({ view: null, source: null, replacesMain: false });
+
 export const viewChoice = (entry: ProtocolEntry): ViewChoice => choiceFor(store.getState(), entry);
 export const chosenView = (entry: ProtocolEntry): ViewName | null => viewChoice(entry).view;
 
@@ -72,5 +75,6 @@ export function rememberViews(memory: Memory): () => void {
   return store.subscribe((now, before) => {
     const isNew = now.view !== before.view || now.source !== before.source;
     if (isNew && now.source === 'user') memory.write(viewKey, now.view ?? noView);
+    if (isNew && now.source === null) memory.write(viewKey, '');
   });
 }

@@ -1,0 +1,21 @@
+import { expect, it } from 'vitest';
+import { runStore } from './run-store';
+import { runOf } from './saved-run-fixture';
+import { browserShelf } from './shelf';
+import { fakeStorage } from './storage-fixture';
+
+it('a tab discards its own record, but never one that it takes from the list', async () => {
+  const [local, session] = [fakeStorage(), fakeStorage()];
+  let ids = 0;
+  const shelf = browserShelf(() => local);
+  const store = runStore({ shelf, locks: null, tab: () => session, now: () => 1, newId: () => `id${ids++}` });
+  store.save(runOf(10), 'kept');
+  store.startAnother();
+  store.save(runOf(20), 'tried');
+  store.discard();
+  store.startAnother();
+  expect(store.earlier().value).toMatchObject([{ title: 'kept' }]);
+  await store.take(store.earlier().value[0].id, store.discard);
+  store.startAnother();
+  expect(store.earlier().value).toMatchObject([{ title: 'kept' }]);
+});
