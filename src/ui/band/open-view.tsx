@@ -17,26 +17,28 @@ interface OpenViewProps extends Pick<ViewPaneProps, 'view' | 'isEditable' | 'tim
   readonly hasTabs: boolean;
 }
 
-/** In units: the height of the list on a phone, and the size of its text. */
+/** In units: the height of the list above a view, and the size of its text. */
 const [rowHeight, listText] = [40, 16.5];
 /** In ems: the room between the list and the view. */
 const listGap = 0.6;
 
-/** The open view, with the views of its tab listed at its left edge. A phone lists them above it. */
+/** The open view, with the views of its tab listed at its left edge. A phone and a view that fills the screen list them above it. */
 export function OpenView({ id, hasTabs, ...pane }: OpenViewProps): JSX.Element {
   const t = useWords();
   const layout = useLayout();
   const entry = usePlayer((state) => state.entry);
   const say = (name: ViewName): string => t(`story.view.${name}`);
   const names = viewsOfTab(entry, viewFacts[pane.view].tab);
-  const isRow = layout.kind === 'phone';
-  const hasList = hasTabs && layout.handheld?.hasTabs !== false && (isRow || names.length > 1);
+  const isPhone = layout.kind === 'phone';
+  // In the place of the stage, a view has height to spare, and its width decides how large its text is.
+  const isRow = isPhone || (layout.parts.claim === true && layout.parts.cards === undefined);
+  const hasList = hasTabs && layout.handheld?.hasTabs !== false && (isPhone || names.length > 1);
   const widest = Math.max(...names.map((name) => textWidth(say(name), 1, true)));
   const textSize = layout.kind === 'projector' ? layout.fonts.row : listText;
   const size = isRow ? rowHeight : Math.round((widest + listGap) * textSize);
-  const inner = useMemo(() => (hasList ? besideList(layout, size) : layout), [layout, hasList, size]);
+  const inner = useMemo(() => (hasList ? besideList(layout, size, isRow) : layout), [layout, hasList, size, isRow]);
   return (
-    <div className="band-pane" data-view={pane.view}>
+    <div className="band-pane" data-view={pane.view} data-row={isRow || undefined}>
       {hasList && (
         <div className="view-list" style={{ fontSize: units(textSize), [isRow ? 'height' : 'width']: units(size) }}>
           <Tabs
@@ -53,7 +55,7 @@ export function OpenView({ id, hasTabs, ...pane }: OpenViewProps): JSX.Element {
               onMouseDown: keepFocus,
             })}
           />
-          {isRow && <FillButton />}
+          {isPhone && <FillButton />}
         </div>
       )}
       <div id={id} role="tabpanel" aria-label={say(pane.view)}>
@@ -66,11 +68,10 @@ export function OpenView({ id, hasTabs, ...pane }: OpenViewProps): JSX.Element {
 }
 
 /** The layout whose view has left a list of this size its room. */
-function besideList(layout: Layout, size: number): Layout {
+function besideList(layout: Layout, size: number, isRow: boolean): Layout {
   const { left, top, width, height } = layout.boxes.view;
-  const view =
-    layout.kind === 'phone'
-      ? { left, top: top + size, width, height: height - size }
-      : { left: left + size, top, width: width - size, height };
+  const view = isRow
+    ? { left, top: top + size, width, height: height - size }
+    : { left: left + size, top, width: width - size, height };
   return { ...layout, boxes: { ...layout.boxes, view } };
 }

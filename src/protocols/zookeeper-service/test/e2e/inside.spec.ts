@@ -58,7 +58,7 @@ test.describe('on a phone', () => {
     await expect(page.getByTestId('inside')).toContainText('3 ✓');
     await expect(stage(page)).toBeHidden();
     await expect(page.locator('.story-shortcuts').getByRole('button')).toHaveCount(4);
-    await tapInSight(page.getByTestId('tab-data'));
+    await tapInSight(page.getByTestId('more-views'));
     await tapInSight(page.getByTestId('view-logs'));
     await expect(stage(page)).toBeVisible();
   });
