@@ -193,7 +193,11 @@ async function middleOf(part: Locator): Promise<{ readonly x: number; readonly y
 test('a stroke, a click and the keys cut the network and move a card, each as one act', async ({ page }) => {
   await openStory(page);
   const expectRow = (row: string) => expect.poll(() => rowIn(page)).toBe(row);
-  const gap = await middleOf(page.getByRole('button', { name: 'Cut the network between S2 and S3' }));
+  const scissors = page.getByRole('button', { name: 'Cut the network between S2 and S3' });
+  const gap = await middleOf(scissors);
+  await expect(scissors).toHaveCSS('opacity', '0');
+  await page.mouse.move(gap.x, gap.y - 60);
+  await expect(scissors).toHaveCSS('opacity', '1');
   await page.mouse.move(gap.x - 20, gap.y - 200);
   await page.mouse.down();
   await page.mouse.move(gap.x + 10, gap.y, { steps: 3 });
@@ -212,6 +216,18 @@ test('a stroke, a click and the keys cut the network and move a card, each as on
   await expectRow('S1 | S2 | S3 S4 S5');
   await page.getByRole('button', { name: 'Heal the network between S1 and S2' }).click();
   await expectRow('S1 S2 | S3 S4 S5');
+});
+
+test('a dead card restarts its server', async ({ page }) => {
+  await openStory(page);
+  const [card, restart] = [page.locator('[data-process="S5"]'), page.getByRole('button', { name: 'Restart S5' })];
+  await page.keyboard.press('k');
+  await card.click();
+  await expect(page.locator('[data-verb="start"]')).toHaveText('Restart');
+  await restart.press('Enter');
+  await expect(card).toHaveAttribute('data-role', 'follows');
+  await expect(restart).toHaveCount(0);
+  await expect(page.locator('.card:focus')).toHaveCount(1);
 });
 
 test('in the Workbench, a dialog splits the network into any groups', async ({ page }) => {
@@ -239,7 +255,13 @@ test.describe('by touch', () => {
 
   test('a finger cuts the network, and drags a card across the cut', async ({ page }) => {
     await openStory(page);
-    await page.getByRole('button', { name: 'Cut the network between S2 and S3' }).tap();
+    const scissors = page.getByRole('button', { name: 'Cut the network between S2 and S3' });
+    await expect(scissors).toHaveCSS('pointer-events', 'none');
+    await page.locator('[data-process="S1"]').tap();
+    await page.locator('[data-verb="isolate"]').tap();
+    await expect(scissors).toHaveCSS('opacity', '1');
+    await scissors.tap();
+    await page.getByRole('button', { name: 'Heal the network between S1 and S2' }).tap();
     await expect.poll(() => rowIn(page)).toBe('S1 S2 | S3 S4 S5');
     const from = await middleOf(page.locator('[data-process="S3"]'));
     const finger = await page.context().newCDPSession(page);

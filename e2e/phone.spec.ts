@@ -73,11 +73,11 @@ test('after an act, the verbs and the offer to undo it cover no messages', async
   await expect(page.getByTestId('verbs')).toBeHidden();
 });
 
-test('a callout shows why a vote wins', async ({ page }) => {
+test('a card shows why a vote wins', async ({ page }) => {
   await page.goto('/#scenario=main-job&step=0');
   await expect(claim(page)).toContainText('none of them leads yet');
   await tapInSight(page.getByRole('button', { name: 'Next sentence' }));
-  await expect(page.getByTestId('story').getByTestId('cause')).toHaveAccessibleName(/S\d > S\d \(by id/);
+  await expect(page.getByTestId('story').getByTestId('cause')).toHaveAccessibleName(/same log, and S\d > S\d/);
   await expect(page.getByTestId('cause')).toBeInViewport({ ratio: 1 });
 });
 

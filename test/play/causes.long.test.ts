@@ -6,14 +6,14 @@ import { toArray } from '../../src/engine/kernel/vector';
 import { nameIn, positionOf, sidesOf } from '../../src/engine/kernel/world';
 import { withNotes } from '../../src/engine/narration/notes';
 import { currentTrace, worldAtPlayhead } from '../../src/engine/runs/selectors';
-import { textWidth } from '../../src/engine/text/text-width';
 import { handoutInput } from '../../src/features/share/pictures/picture-fixture';
 import { causeText } from '../../src/protocols/shared/test/causes';
 import { createPage } from '../../src/state/page/create-page';
 import { toldRun } from '../../src/state/player/story/told-run';
-import { pageSizes } from '../../src/ui/layout/designs';
+import { designs } from '../../src/ui/layout/designs';
 import { layoutOf } from '../../src/ui/layout/layout-of';
 import { stageParts } from '../../src/ui/layout/parts';
+import { MeasuresContext } from '../../src/ui/layout/use-story';
 import { markupIn } from '../../src/ui/page/page-fixture';
 import { PrintedStage } from '../../src/ui/page/printed-stage';
 import { StoryStage } from '../../src/ui/page/story-stage';
@@ -30,45 +30,40 @@ const longValue = 'w'.repeat(12);
 const threePhase = (variant) => `protocol: three-phase-commit; config: {variant: ${variant}}`;
 const diesAfter = (answer) => `C transfer 10; run until P1 sends ${answer}; crash C`;
 const cases = [
-  ['servers: 5', 'crash S5', 'best', 'S3: S4 > S3; by id, all else equal'],
-  ['servers: 3', 'crash S3', 'counted', 'S1: S2 > S1; by id, all else equal'],
-  ['servers: 3; clients: 2', 'crash S3', 'serving', 'S1: S2 > S1; by id, all else equal'],
-  ['servers: 5', missedWrite, 'best', 'S4: zxid (same epoch) 1.1 (S3) > 0.0 (S4)'],
+  ['servers: 5', 'crash S5', 'best', 'S3: same log, and S4 > S3'],
+  ['servers: 3', 'crash S3', 'counted', 'S1: same log, and S2 > S1'],
+  ['servers: 3; clients: 2', 'crash S3', 'serving', 'S1: same log, and S2 > S1'],
+  ['servers: 5', missedWrite, 'best', 'S4: same epoch, zxid 1.1 (S3) > 0.0 (S4)'],
   [
     'protocol: raft',
     'crash S1; leader set x 1; run settled; crash leader; start S1; timer S1 electionTimeout in 0ms',
     'refuses',
-    'S4: last index (same last term) 2 (S4) > 1 (S1)',
+    'S4: same last term, last index 2 (S4) > 1 (S1)',
   ],
-  ['protocol: raft; servers: 9', rivals, 'rivals', 'S2: already voted S2; no vote for S1 in term 2'],
-  ['protocol: raft; servers: 25', rivals, 'rivals', 'S2: already voted S2; no vote for S1 in term 2'],
+  ['protocol: raft; servers: 9', rivals, 'rivals', 'S2: already voted S2 (no vote for S1 in term 2)'],
+  ['protocol: raft; servers: 25', rivals, 'rivals', 'S2: already voted S2 (no vote for S1 in term 2)'],
   [
     'protocol: paxos',
     'crash P2; P1 propose x; run settled; start P2; P2 propose y',
     'mustPropose',
-    'P2: y → x; A3 had accepted x',
+    'P2: y → x (A3 had accepted x)',
   ],
   [
     'protocol: paxos',
     `crash P2; P1 propose ${longValue}; run settled; start P2; P2 propose y`,
     'mustPropose',
-    `P2: y → ${longValue}; A3 had accepted ${longValue}`,
+    `P2: y → ${longValue} (A3 had accepted ${longValue})`,
   ],
-  ['protocol: two-phase-commit', 'C transfer 10', 'commit', 'C: Yes (P1) Yes (P2) Yes (P3)'],
+  ['protocol: two-phase-commit', 'C transfer 10', 'commit', 'C: 3/3 Yes'],
   ['protocol: two-phase-commit', 'C transfer 1000', 'abort', 'C: No (P1: one is enough)'],
-  [
-    'protocol: two-phase-commit; participants: 9',
-    'crash P3; C transfer 1',
-    'abort',
-    'C: Yes (8 of 9) ? (P3: no answer)',
-  ],
-  ['protocol: three-phase-commit', 'C transfer 10', 'commit', 'C: PreCommit ACK (P1) ACK (P2) ACK (P3)'],
-  [threePhase('book'), diesAfter('ACK'), 'timer.commit', 'P1: timeout (has PreCommit) → commit'],
-  [threePhase('book'), diesAfter('VOTE'), 'timer.abort', 'P1: timeout (no PreCommit) → abort'],
-  [threePhase('book, recovery: ask'), diesAfter('ACK'), 'asks', 'P1: timeout → ask; got no decision'],
-  [threePhase('skeen'), diesAfter('VOTE'), 'takesOver', 'P1: timeout → take over; got no decision'],
-  ['protocol: saga', 'O order 4', 'refused', 'A: balance 100 (had) < 120 (needed)'],
-  ['protocol: saga', 'O order 4', 'compensated', 'S: stock 1 → 5; gave 4 back'],
+  ['protocol: two-phase-commit; participants: 9', 'crash P3; C transfer 1', 'abort', 'C: 8/9 Yes (P3: no answer)'],
+  ['protocol: three-phase-commit', 'C transfer 10', 'commit', 'C: PreCommit: 3/3 ACK'],
+  [threePhase('book'), diesAfter('ACK'), 'timer.commit', 'P1: timeout, has PreCommit → commit'],
+  [threePhase('book'), diesAfter('VOTE'), 'timer.abort', 'P1: timeout, no PreCommit → abort'],
+  [threePhase('book, recovery: ask'), diesAfter('ACK'), 'asks', 'P1: timeout → ask (got no decision)'],
+  [threePhase('skeen'), diesAfter('VOTE'), 'takesOver', 'P1: timeout → take over (got no decision)'],
+  ['protocol: saga', 'O order 4', 'refused', 'A: balance 100 < 120 (too little)'],
+  ['protocol: saga', 'O order 4', 'compensated', 'S: stock 1 → 5 (gave 4 back)'],
 ];
 
 /** A player at the last claim of a kind. */
@@ -118,37 +113,24 @@ it.each(cases)('with %s and %s, the cause of %s fits on every screen', (setup, c
       const { row, measures, world } = stage;
       const i = positionOf(world, cause.process);
       const card = row.boxes[i];
-      const { x, y, line, tip } = placeCause(cause, stage, createTranslator(language));
-      const [left, top, right, bottom] = tip
-        ? [0, measures.sky.top, measures.width, row.top]
-        : [card.x, row.top, card.x + card.width, stage.places[i].kept ? row.line : row.foot];
-      const edges = line.columns.flatMap((column) => [column.x - column.width / 2, column.x + column.width / 2]);
+      const { line, outline, plate } = placeCause(cause, stage, createTranslator(language));
+      const { x, width: room } = plate ?? card;
+      const size = Math.max(line.font, line.condensedBelow) * designs[screen].stageZoom;
+      const where = `${language} ${screen}`;
+      expect(outline, where).toMatchObject({ x: card.x, y: row.top, width: card.width });
+      expect(line.pieces.length, where).toBeGreaterThan(0);
       for (const rising of [
-        [left, x, x + line.width, right],
-        [top, y, y + line.large + line.small, y + line.height, bottom],
-        [-line.width / 2, ...edges, line.width / 2],
-        [textWidth(line.note, line.small), line.width],
-        [card.x, tip?.x ?? x, card.x + card.width],
-        [15, line.small, stage.sizes.words * 1.2, line.large],
+        [0, x, x + line.width, x + room, measures.width],
+        [row.top, plate?.y ?? row.top],
+        [screen.startsWith('projector') ? 24 : 13, size, designs[screen].fonts.reason],
       ])
-        expect(rising, `${language} ${screen}`).toEqual(rising.toSorted((a, b) => a - b));
+        expect(rising, where).toEqual(rising.toSorted((a, b) => a - b));
     }
-});
-
-it('a paused picture has the answer of a service above its grown card', () => {
-  const { player, cause } = stoppedAt('protocol: saga', 'O order 9', 'refused');
-  const { inSky } = placeCause(cause, stageOf(player.getState(), 'laptop', 1440), createTranslator('en'));
-  const [, y] = /"sky-messages".*?translate\(\S+ ([\d.]+)/.exec(
-    markupIn(createPage(player), createElement(StoryStage)),
-  );
-  expect(Number(y) + sizes.laptop.message / 2).toBeLessThanOrEqual(
-    inSky.y - inSky.height / 2 + pageSizes.laptop.header,
-  );
 });
 
 describe('the cause of a vote', () => {
   const election = () => stoppedAt('servers: 5', 'crash S5', 'best');
-  const spoken = 'aria-label="The reason of S3: S4 &gt; S3 (by id, all else equal)"';
+  const spoken = 'aria-label="The reason of S3: same log, and S4 &gt; S3"';
 
   it.each([false, true])('shows on the page and on paper, unless a question is open: %s', (value) => {
     const { player, scene } = election();
@@ -169,13 +151,22 @@ describe('the cause of a vote', () => {
     expect(markupIn(createPage(player), createElement(StoryStage)).includes(spoken)).toBe(shows);
   });
 
-  it('leaves the present role on its card, and does not show on a dead one', () => {
+  it.each([
+    ['laptop', 1440, 'S3|LOOKING|votes|S3|S4| zxid 1.1|same log, and|S4|&gt;|S3'],
+    ['projector', 1280, 'by id,|S4|&gt;|S3'],
+    ['phone', 390, 'S3|S4| 1.1|S4|&gt;|S3'],
+  ])('is a line of its card, below the vote, on a %s', (kind, width, expected) => {
+    const { player } = stoppedAt('servers: 5', 'S5 create /a; run settled; crash S5', 'best');
+    const value = layoutOf({ box: { width }, kind, parts: stageParts }).stage;
+    const markup = markupIn(createPage(player), createElement(MeasuresContext, { value }, createElement(StoryStage)));
+    const texts = markup.split('<g class="card"')[3].match(/(?<=>)[^<]+(?=<)/g);
+    expect(texts.join('|')).toContain(expected);
+  });
+
+  it('does not show on a dead card', () => {
     const { player, cause } = election();
-    const placed = (of) => placeCause(of, stageOf(player.getState(), 'laptop', 1440), createTranslator('en'));
-    expect(placed(cause).heading.line.pieces).toMatchObject([{ text: 'LOOKING' }, { token: { form: 'vote' } }]);
-    player.getState().toEnd();
-    expect(placed(cause).heading.line.pieces).toMatchObject([{ text: 'FOLLOWING' }]);
-    expect(placed({ ...cause, process: 5 })).toBeNull();
+    const stage = stageOf(player.getState(), 'laptop', 1440);
+    expect(placeCause({ ...cause, process: 5 }, stage, createTranslator('en'))).toBeNull();
   });
 
   it('stays with a note that replaces its claim, but not with a later one', () => {

@@ -83,7 +83,7 @@ describe('during the vote after a kill', () => {
         return voteIn(placesOf(get())[process - 1]).slice(1);
       });
       expect(shownCause(get()).process).toBe(process);
-      expect(causeText(shownCause(get()))).toBe(`S${adopted} > S${old}; by id, all else equal`);
+      expect(causeText(shownCause(get()))).toBe(`same log, and S${adopted} > S${old}`);
     }
   });
 

@@ -246,6 +246,8 @@ export interface Face {
   readonly title: Sentence | null;
   /** What it does or waits for. The card shows the first line that has room. The default is its `stance`. */
   readonly lines?: readonly Place['stance'][];
+  /** Those of its `lines` that only say whom it follows. The card leaves them out while its wire shows that. */
+  readonly wireLines?: readonly Place['stance'][];
   /** Its term or epoch, for a card that does not show its disk. */
   readonly era?: Sentence;
   /** Its role holds only for that term, so the two stand together where they have room. */

@@ -8,11 +8,7 @@ export function contestCause(process: ProcessId, contest: Contest, notes: readon
   const index = contest.rows.findIndex(({ decides }) => decides);
   const row = contest.rows[index];
   if (row?.sign !== '>') return undefined;
-  const parts = [
-    { shows: row.name, label: notes[index] ?? '' },
-    { shows: row.winner, label: contest.winner },
-    { shows: row.sign },
-    { shows: row.loser, label: contest.loser },
-  ];
-  return { process, parts };
+  const values = [row.winner, '>', row.loser];
+  const owned = [row.name, row.winner, `(${contest.winner})`, '>', row.loser, `(${contest.loser})`];
+  return { process, lines: [[...notes.slice(index, index + 1), ...owned], owned, [row.name, ...values], values] };
 }

@@ -1,27 +1,29 @@
-import type { Cause, CausePart } from '../../engine/contract/cause';
-import type { Token } from '../../engine/contract/story';
+import type { Cause } from '../../engine/contract/cause';
 import type { ProcessId } from '../../engine/kernel/ids';
+import type { Sentence } from '../../engine/kernel/sentence';
 
 export interface Answer {
   readonly name: string;
   /** Null if it is missing. */
-  readonly token: Token | null;
+  readonly isYes: boolean | null;
 }
 
-/** More equal answers share one mark. */
-const mostMarks = 3;
-
 /** The answers from which a process decides a transaction. `missing` says why it lacks some. */
-export function votesCause(process: ProcessId, answers: readonly Answer[], missing: 'late' | 'unfound'): Cause {
-  const yes = answers.filter(({ token }) => token !== null && token.form !== 'veto');
-  const no = answers.filter(({ token }) => token?.form === 'veto');
-  const absent = answers.filter(({ token }) => token === null);
-  const joined = (group: readonly Answer[], id: string): readonly CausePart[] => {
-    const values = { who: group.map(({ name }) => name), count: group.length, of: answers.length };
-    const label = { id: `story.cause.${id}`, values };
-    return group.slice(0, 1).map(({ token }) => (token ? { shows: token, label } : { shows: '?', label }));
-  };
-  const agreed = yes.length > mostMarks ? joined(yes, 'yes') : yes.flatMap((each) => joined([each], 'yes'));
+export function votesCause(
+  process: ProcessId,
+  answers: readonly Answer[],
+  missing: 'late' | 'unfound',
+  yesName = 'Yes',
+): Cause {
+  const namesOf = (answer: Answer['isYes']): readonly string[] =>
+    answers.filter(({ isYes }) => isYes === answer).map(({ name }) => name);
+  const note = (id: string, who: readonly string[]): Sentence => ({
+    id: `story.cause.${id}`,
+    values: { who, count: who.length, of: answers.length },
+  });
+  const [no, absent] = [namesOf(false), namesOf(null)];
   // After a No, the other answers do not matter.
-  return { process, parts: [...agreed, ...(no.length > 0 ? joined(no, 'no') : joined(absent, missing))] };
+  if (no.length > 0) return { process, lines: [['No', note('no', no)], ['No', note('who', no)], ['No']] };
+  const count = [`${namesOf(true).length}/${answers.length}`, yesName];
+  return { process, lines: absent.length > 0 ? [[...count, note(missing, absent)], count] : [count] };
 }

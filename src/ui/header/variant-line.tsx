@@ -2,7 +2,6 @@ import type { JSX } from 'react';
 import { useStore } from 'zustand';
 import { useWords } from '../../engine/i18n/use-words';
 import { currentTrace } from '../../engine/runs/selectors';
-import { shownCause } from '../../state/player/story/shown-cause';
 import { usePlayer } from '../../state/player/use-player';
 import { useProtocolName } from '../caption/protocol-name';
 import { Button } from '../controls';
@@ -32,9 +31,7 @@ export function VariantLine(): JSX.Element | null {
   const conditions = useConditions();
   const switches = (sizing?.switches ?? []).filter(({ isOn }) => isOn(setup)).map(({ labelId }) => t(labelId));
   const text = [isNamed ? '' : name, variant, ...switches, isPhone && conditions].filter(Boolean).join(' · ');
-  // On a phone, a callout needs this place.
-  const isCovered = usePlayer((state) => isPhone && shownCause(state) !== undefined);
-  if (isCovered || kind === 'projector' || boxes.messages.height < leastHeight) return null;
+  if (kind === 'projector' || boxes.messages.height < leastHeight) return null;
   // The first picture has no banner, and must have no inline style.
   const belowBanner = banner.height > 0 ? { marginTop: `calc(${banner.height} * var(--u))` } : undefined;
   return (

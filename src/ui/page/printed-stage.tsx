@@ -20,8 +20,6 @@ import { pageSizes } from '../layout/designs';
 import { bottomOf, layoutOf } from '../layout/layout-of';
 import type { Measures } from '../layout/measures';
 import { stageParts } from '../layout/parts';
-import { CausePointer } from '../stage/cause-box';
-import { clearOfCause } from '../stage/clear-of-cause';
 import { Cuts } from '../stage/cuts';
 import { flightsIn } from '../stage/flights';
 import { heldIn } from '../stage/held';
@@ -97,18 +95,24 @@ export function PrintedStage({
   const sky = useSky({ world, run, row, seats, places, entry, chosen: -1, measures: below, size: sizes.message });
   const { large: all, crowd, heartbeats, losses } = flightsIn(sky, now);
   const scene = headline ?? at(run.telling.scenes, sceneAt(run, step));
-  const cause = usePlacedCause(scene?.claim.cause, { world, row, places, sizes, story, trace, measures: below });
+  const cause = usePlacedCause(scene?.claim.cause, {
+    world,
+    row,
+    places,
+    sizes: cardSizes ?? sizes,
+    story,
+    trace,
+    measures,
+  });
   const pointed = usePointed({ world, story, claim: scene?.claim }, places);
   // In a still picture, a message that sinks behind its card would stay half hidden.
-  const flying = isMoving ? all : all.filter((flight) => now <= flight.at);
-  const large = hasClaim ? flying : clearOfCause(flying, cause, now, sizes.message);
+  const large = isMoving ? all : all.filter((flight) => now <= flight.at);
   const slots = slotsIn(sky);
   const held = heldIn(sky);
   const { width, margin } = measures;
   // An empty sky would only cost paper. But pictures side by side must have the same height.
   const isLow =
     measures === projector &&
-    cause === null &&
     [sky.wires, large, crowd, heartbeats, slots].flat().length === 0 &&
     !hasCutLink(world) &&
     timingResets(world).every(({ type }) => type === 'slowDisk');
@@ -148,7 +152,6 @@ export function PrintedStage({
       )}
       <RulesOffBanner banner={banner} top={hasClaim ? skyTop : top} />
       <Wires {...sky} />
-      <CausePointer cause={cause} />
       <LabelledWays crowd={crowd} />
       <Tails large={large} crowd={crowd} heartbeats={heartbeats} now={now} />
       <SmallMessages flights={crowd} look={crowdLookOf(crowd, row, sizes)} now={now} isStill />
@@ -159,6 +162,7 @@ export function PrintedStage({
         story={story}
         {...{ world, row, places, markedDisk, trace, now, cause }}
         sizes={cardSizes ?? sizes}
+        wires={sky.wires}
         pointed={hasClaim ? pointed : null}
         lanes={run.telling.lanes}
       />

@@ -10,13 +10,10 @@ import { useReducedMotion } from '../hooks/reduced-motion';
 import { late } from '../late/late';
 import type { Measures } from '../layout/measures';
 import { attachFlights } from '../stage/attach-flights';
-import { CausePointer } from '../stage/cause-box';
-import { clearOfCause } from '../stage/clear-of-cause';
 import { isLargeCluster, isPainted } from '../stage/crowd';
 import { CrowdCanvas } from '../stage/crowd-canvas';
 import { flightsIn, type Flight as ShownFlight } from '../stage/flights';
 import { LabelledWays, Messages, SmallMessages, Tails } from '../stage/messages';
-import type { PlacedCause } from '../stage/place-cause';
 import type { Row, Seat } from '../stage/row';
 import type { Sizes } from '../stage/sizes';
 import { shownInstant, useFlight } from '../stage/use-flight';
@@ -37,7 +34,6 @@ interface SkyProps {
   readonly sizes: Sizes;
   readonly measures: Measures;
   readonly inFlight: readonly Flight[] | undefined;
-  readonly cause: PlacedCause | null;
   /** Receives the messages that the sky has drawn. */
   readonly flightsRef: Ref<readonly ShownFlight[]>;
 }
@@ -53,7 +49,6 @@ export function Sky({
   sizes,
   measures,
   inFlight,
-  cause,
   flightsRef,
 }: SkyProps): JSX.Element {
   const entry = usePlayer((state) => state.entry);
@@ -61,9 +56,7 @@ export function Sky({
   const now = shownInstant(state, useReducedMotion() && state.isPlaying);
   const clock = useFlightClock();
   const sky = useSky({ world, run, clock, row, seats, places, entry, chosen, measures, inFlight, size: sizes.message });
-  const { large: flying, crowd: faint, heartbeats, losses } = flightsIn(sky, now);
-  const isStill = usePlayer(({ isPlaying }) => !isPlaying && cause !== null);
-  const large = isStill ? clearOfCause(flying, cause, now, sizes.message) : flying;
+  const { large, crowd: faint, heartbeats, losses } = flightsIn(sky, now);
   // While a speaker explains a sentence, a swarm of other messages would hide its own. Nobody can read them from afar.
   const isExplained = usePlayer(({ isPlaying }) => !isPlaying && measures.kind === 'projector');
   const crowd = isExplained && row.form !== 'column' && faint.length > 6 ? [] : faint;
@@ -78,7 +71,6 @@ export function Sky({
     <>
       <svg className="story-stage" viewBox={`0 0 ${measures.width} ${measures.height}`} aria-hidden="true">
         <Wires {...sky} />
-        <CausePointer cause={cause} />
         <LabelledWays crowd={crowd} />
         <g ref={tails}>
           <Tails large={large} crowd={crowd} heartbeats={heartbeats} now={now} />

@@ -122,20 +122,24 @@ it('draws the tails below the small votes, which would otherwise look struck out
   expect(markup.match(/sky-ways|sky-crowd|sky-messages/g)).toEqual(['sky-ways', 'sky-crowd', 'sky-messages']);
 });
 
-it('draws the pointer of a callout behind the messages, and the callout before them', () => {
-  const player = playerOf('---\nservers: 5\n---\nrun settled\n');
-  page = createPage(player);
-  const markups = [1, 2, 3].map(() => {
-    player.getState().nextScene();
-    return markupIn(
-      page,
-      <MeasuresContext value={phone}>
-        <StoryStage />
-      </MeasuresContext>,
-    );
+describe('a follower', () => {
+  const drawn = (fields: string, acts = ''): string =>
+    cardsAfter(`---\n${fields}\n---\nrun settled\n${acts}`, {
+      entry: entries.find(({ protocol }) => fields.includes(`protocol: ${protocol.id}\n`)),
+    })
+      .join()
+      .replace(/<[^>]*>|aria-label="[^"]*"/g, ' ');
+
+  it.each([
+    ['', /listens to S|→S/],
+    ['protocol: raft\n', /follows S|of S/],
+  ])('names its leader only if no wire shows it: %s', (protocol, words) => {
+    expect(drawn(`${protocol}servers: 5`)).not.toMatch(words);
+    expect(drawn(`${protocol}servers: 10`)).toMatch(words);
   });
-  const layers = markups
-    .find((markup) => markup.includes('cause-plate'))
-    .match(/\w+(?= class="cause-plate")|sky-messages/g);
-  expect(layers).toEqual(['line', 'sky-messages', 'path']);
+
+  it.each([
+    ['isolate S1', 'cut off from S5'],
+    ['pause S5', 'S5 is silent'],
+  ])('says what is wrong after %s', (act, words) => expect(drawn('servers: 5', act)).toContain(words));
 });

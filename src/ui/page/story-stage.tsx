@@ -19,11 +19,12 @@ import { RulesOffLayer, useBannerInSky, usePlayedRules } from '../stage/rules-of
 import { sizesOf } from '../stage/sizes';
 import { chosenProcess } from '../stage/use-card-button';
 import { useRow } from '../stage/use-row';
+import { wiresIn } from '../stage/wires-in';
 import { Sky } from './sky';
 import '../stage/stage.css';
 import '../stage/cards.css';
 
-/** The verbs of a card can cut it off too, so a failed download shows no error. */
+/** The verbs of a card can cut it off and restart it too, so a failed download shows no error. */
 const Hands = late(
   async () => (await import('../actions/hands/hands')).Hands,
   () => null,
@@ -38,7 +39,7 @@ export interface StageProps {
   readonly inFlight?: readonly Flight[] | undefined;
   /** The names of settings that this run lacks. The banner shows them, unless a rule is off. */
   readonly settingsOff?: string;
-  /** Whether there is room above the cards for messages, callouts and the banner. */
+  /** Whether there is room above the cards for messages and the banner. */
   readonly hasSky?: boolean;
 }
 
@@ -62,17 +63,13 @@ export function StoryStage({
   const { row, seats } = useRow(world, places, run.telling.lanes, measures);
   const rulesOff = useBannerInSky({ ...usePlayedRules(), settingsOff }, measures, row.top);
   const trace = currentTrace(stagePosition(player.getState()));
-  const stage = { world, row, places, sizes, story, trace, measures: rulesOff.below };
-  const cause = usePlacedCause(
-    usePlayer((state) => (hasSky ? shownCause(state) : undefined)),
-    stage,
-  );
+  const stage = { world, row, places, sizes, story, trace, measures };
+  const cause = usePlacedCause(usePlayer(shownCause), stage);
   const flights = useRef<readonly ShownFlight[]>(null);
   // A picture that is rendered to text needs no hands.
   const [isLive, setLive] = useState(false);
   useEffect(() => setLive(true), []);
   const isObserved = usePlayer(({ entry }) => entry.continued !== undefined);
-  const hasGaps = !isObserved && row.form !== 'column' && row.boxes.length > 1;
   const position = chosen === null ? -1 : positionOf(world, chosen);
   const [box, process] = [row.boxes[position], world.processes[position]];
   return (
@@ -80,7 +77,7 @@ export function StoryStage({
       {hasSky && <RulesOffLayer {...rulesOff} />}
       {hasSky && (
         <Sky
-          {...{ world, run, row, seats, places, sizes, cause }}
+          {...{ world, run, row, seats, places, sizes }}
           flightsRef={flights}
           chosen={position}
           inFlight={inFlight}
@@ -89,11 +86,12 @@ export function StoryStage({
       )}
       <Cards
         {...{ world, run, row, places, sizes, measures, cause, flights }}
+        wires={hasSky ? wiresIn({ world, chosen: position }, story, places) : []}
         chosen={box ?? null}
         isNumbered={isNumbered}
         markedDisk={markedDisk}
       />
-      {isLive && hasGaps && <Hands {...{ row, measures }} />}
+      {isLive && !isObserved && <Hands {...stage} />}
       {box !== undefined && process !== undefined && (
         <VerbBar
           key={process.id}

@@ -7,7 +7,7 @@ import { leastHandheldText } from '../layout/geometry';
 import { entryKey } from './arrivals';
 import { entryOf, namedCells } from './card-disk';
 import type { CardProps } from './card-props';
-import { dialOf, isUpright, memoryOf } from './dial';
+import { dialOf, isUpright, memoryOf, wordsRoomOf } from './dial';
 import { type CardToken, firstFitting, type Line } from './line-of-parts';
 import { checkMark, crossMark, crown, Pieces, padlock, pauseBars, Sign } from './pieces';
 import { middleOf } from './row';
@@ -22,20 +22,18 @@ export const Memory = (props: CardProps): JSX.Element =>
   isUpright(props) ? <BelowName {...props} /> : <BesideName {...props} />;
 
 function BesideName(props: CardProps): JSX.Element {
-  const { box, row, sizes, place, face, before, words } = props;
+  const { row, sizes, place, face, before, cause, words } = props;
   const dial = dialOf(props);
-  const gap = dial.x - dial.radius - box.x;
-  const left = dial.x + dial.radius + gap;
-  const room = box.x + box.width - left - Math.max(5, gap * 0.7);
+  const { left, room } = wordsRoomOf(props);
   const font = Math.min(sizes.words, room / 4.3);
   const sign = signOf(props);
   const withEra = titleWithEra(props, room - (sign === null ? 0 : font * 0.85), font);
-  const era = place.kept === null && face.era && withEra === null ? [face.era] : [];
+  const era = place.kept === null && face.era && withEra === null && !cause ? [face.era] : [];
   const height = memoryOf(props).bottom - row.top;
   const [marks, all] = [marksOf(props), linesOf(props)];
   const hasDetail = marks[0]?.detail !== undefined;
   // Above other news, a vote keeps its own row if the card is high enough.
-  const hasNews = hasDetail && !all.find(({ length }) => length > 0)?.some(isToken);
+  const hasNews = cause ? marks.length > 0 : hasDetail && !all.find(({ length }) => length > 0)?.some(isToken);
   const hasVoteRow = hasNews && era.length === 0 && height >= threeRowHeight;
   const count = 2 + era.length + Number(hasVoteRow);
   const pitch = Math.min(sizes.words * 1.38, (height - 6 * (count - 1)) / count);
@@ -60,16 +58,20 @@ function BesideName(props: CardProps): JSX.Element {
   const marked =
     (hasNews ? firstFitting([[...role, ...marks.map(asShortMark)]], null, room, short, words) : null) ??
     firstFitting([[...role, ...marks]], null, room, bold, words);
-  const line = fitting(
-    vote
-      ? all.slice(
-          0,
-          all.findIndex((parts) => parts.some(isToken)),
-        )
-      : all.filter((parts) => marks.length === 0 || marked !== null || parts.some(isToken)),
-  );
+  const line =
+    cause ??
+    fitting(
+      vote
+        ? all.slice(
+            0,
+            all.findIndex((parts) => parts.some(isToken)),
+          )
+        : all.filter((parts) => marks.length === 0 || marked !== null || parts.some(isToken)),
+    );
   const hasMarks = (vote ?? line)?.pieces.some(({ type }) => type === 'mark');
-  const title = withEra ?? (hasMarks ? null : marked) ?? firstFitting([role], null, room, bold, words);
+  // Above a cause, the vote matters more than the role, which the colour also tells.
+  const withMarks = hasMarks ? null : (marked ?? (cause && fitting([marks])));
+  const title = withEra ?? withMarks ?? firstFitting([role], null, room, bold, words);
   const rows = [title, vote, line, firstFitting([era], null, room, size, words)].filter((each) => each !== null);
   const first = dial.y - (pitch * (rows.length - 1)) / 2;
   const signSize = Math.min(bold.font * 1.1, room - (rows[0]?.width ?? 0) - 4);
@@ -102,7 +104,7 @@ function titleWithEra(
 }
 
 /** The forms of a line with the detail of its vote, the longest first. */
-export function withDetail(parts: Parts, words: Translate): readonly Parts[] {
+function withDetail(parts: Parts, words: Translate): readonly Parts[] {
   const vote = parts.find(isToken);
   if (vote?.detail === undefined) return [parts];
   const long = { ...vote, label: longLabel(vote, words) };
@@ -115,11 +117,12 @@ const shortMarks = (tokens: readonly Token[]): readonly Parts[] =>
 
 /** On a phone and in a large group: the role and a second row, or the one that matters more. */
 function BelowName(props: CardProps): JSX.Element {
-  const { box, place, face, words } = props;
+  const { box, place, face, cause, words } = props;
   const { x, y, radius } = dialOf(props);
   const { top, bottom } = memoryOf(props);
-  const height = bottom - y - radius - 2;
-  const room = box.width - 4;
+  const causePitch = cause ? Math.max(cause.font, cause.condensedBelow ?? 0) * 1.1 : 0;
+  const height = bottom - y - radius - 2 - causePitch;
+  const { room } = wordsRoomOf(props);
   const lines = linesOf(props);
   const tokens = lines.map((parts) => parts.filter(isToken));
   // The narrowest cards have only the colour of a mark.
@@ -139,7 +142,7 @@ function BelowName(props: CardProps): JSX.Element {
   );
   const role = firstFitting(titles, null, room, { ...size, isBold: true }, words);
   const mark = firstFitting(
-    marks,
+    size.mark < (cause ? (smallestFont ?? 0) * 1.4 : 0) ? [] : marks,
     null,
     room,
     role && hasTwoRows ? { ...size, mark: height * 0.585, smallestFont: 13 } : size,
@@ -149,19 +152,22 @@ function BelowName(props: CardProps): JSX.Element {
   // The padlock already tells the role. So a mark that is too wide stays, without its plate.
   const labels = marksOf(props).map(({ label }) => [{ id: 'story.plain', values: { text: label } }]);
   const bare = place.role === 'locked' && !face.look ? firstFitting(labels, null, room, size, words) : null;
-  const rows = (hasTwoRows ? [role, mark ?? said ?? bare] : [mark ?? bare ?? role ?? said]).filter(
+  const rows = (hasTwoRows ? [role, mark ?? (cause ? null : said) ?? bare] : [mark ?? bare ?? role ?? said]).filter(
     (each) => each !== null,
   );
   // A mark is higher than a word, so the role makes room for it.
   const lift = rows.length > 1 && mark !== null ? 2.5 : 0;
   const pitch = height / Math.max(1, rows.length);
+  // The name of a dead process has no ring. Its word moves up, and leaves room for "Restart".
+  const first = y + radius + (isDown(place) && !smallestFont ? -1 : pitch / 2 - 1 - lift);
   const sign = signOf(props);
   const corner = Math.min(20, Math.max(10, box.width / 2 - radius));
   return (
     <>
-      <Rows rows={rows} xOf={({ width }) => x - width / 2} y={y + radius + pitch / 2 - 1 - lift} pitch={pitch + lift} />
+      <Rows rows={rows} xOf={({ width }) => x - width / 2} y={first} pitch={pitch + lift} />
+      {cause && <Pieces line={cause} x={x - cause.width / 2} y={bottom - 3 - causePitch / 2} />}
       {sign !== null &&
-        (rows.length === 0 ? (
+        (rows.length === 0 && !cause ? (
           <Sign d={sign} x={x} y={y + radius + height / 2} size={Math.min(24, room, height)} />
         ) : (
           <Sign d={sign} x={box.x + box.width - corner / 2 - 3} y={top + corner / 2 + 3} size={corner} />
@@ -184,7 +190,7 @@ const Rows = ({ rows, xOf, y, pitch }: RowsProps): JSX.Element[] =>
   rows.map((line, i) => <Pieces key={i} line={line} x={xOf(line)} y={y + i * pitch} />);
 
 /** The sign of an outcome says the same as its mark. */
-export const marksOf = ({ place, face }: CardProps): readonly Token[] =>
+const marksOf = ({ place, face }: CardProps): readonly Token[] =>
   isDown(place) || face.look === 'committed' || face.look === 'aborted' ? [] : place.stance.filter(isToken);
 
 /** What the line below the role can say, the best first. An entry stands here until the disk has it. */
@@ -201,7 +207,7 @@ function linesOf(props: CardProps): readonly Parts[] {
   return [...unsaved, unsaved.at(-1)?.slice(-1) ?? [], ...own, marks, marks.slice(0, 1), own.at(-1)?.slice(0, 1) ?? []];
 }
 
-export function signOf({ place: { life, role }, face: { look } }: CardProps): string | null {
+function signOf({ place: { life, role }, face: { look } }: CardProps): string | null {
   if (life !== 'up') return life === 'paused' ? pauseBars : null;
   if (look === 'committed') return checkMark;
   if (look === 'aborted') return crossMark;

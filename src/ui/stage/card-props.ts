@@ -1,6 +1,7 @@
 import type { Face, Place } from '../../engine/contract/story';
 import type { Translate } from '../../engine/i18n/translator';
 import type { AlignedLog } from './card-cells';
+import type { Line } from './line-of-parts';
 import type { Box, Row } from './row';
 import type { Sizes } from './sizes';
 import type { Pointed } from './use-pointed';
@@ -14,6 +15,8 @@ export interface CardProps {
   /** For whom it voted before its present vote. */
   readonly before: string | null;
   readonly words: Translate;
+  /** Replaces the line that says what the process does. */
+  readonly cause?: Line | null;
   readonly log?: AlignedLog | null;
   readonly pointed?: Pointed | null;
   readonly markedDisk?: number | undefined;

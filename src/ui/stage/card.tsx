@@ -5,7 +5,6 @@ import type { ScaledRing } from '../../engine/story/rings';
 import { textWidth } from '../../engine/text/text-width';
 import { Disk, diskPad } from './card-disk';
 import { CardFooter } from './card-footer';
-import { CardHeading, type Heading } from './card-heading';
 import { Memory } from './card-memory';
 import type { CardProps } from './card-props';
 import { WrappedWords } from './card-wrapped';
@@ -22,15 +21,12 @@ interface NamedProps extends CardProps {
   readonly now: number;
   /** With 2, its disk takes twice as long as in the setup. */
   readonly diskSlowness?: number | undefined;
-  /** Replaces the words of the upper half, which a cause covers. */
-  readonly heading: Heading | null;
 }
 
 /** A process: its memory above, and its disk below. */
-export function Card({ name, ring, now, heading, diskSlowness = 1, ...props }: NamedProps): JSX.Element {
+export function Card({ name, ring, now, diskSlowness = 1, ...props }: NamedProps): JSX.Element {
   const { box, row, place, face } = props;
-  const { bottom } = memoryOf(props);
-  const top = row.top - (heading?.rise ?? 0);
+  const { top, bottom } = memoryOf(props);
   const isStale = (place.role === 'stale' && place.life === 'up') || isInferred(place);
   // Processes of different kinds have the same numbers, so the letter stays while it has room.
   const short = row.form === 'column' && box.width < (face.footer ? 36 : 56) ? name.replace(/^\D+(?=\d)/, '') : name;
@@ -44,9 +40,8 @@ export function Card({ name, ring, now, heading, diskSlowness = 1, ...props }: N
       <rect className="card-memory" x={box.x} y={top} width={box.width} height={bottom - top} rx={cornerOf(box)} />
       {isStale && <path className="card-hatch" d={hatching(box, top, bottom)} />}
       <RingedName name={label} dial={dial} ring={ring} era={paintOf(place)} now={now} />
-      <Contents {...props} longName={longName} hasHeading={heading !== null} />
+      <Contents {...props} longName={longName} />
       {diskSlowness !== 1 && place.kept !== null && <DiskMark {...props} slowness={diskSlowness} />}
-      {heading && <CardHeading heading={heading} />}
       {face.footer && <CardFooter {...props} footer={face.footer} ring={ring} now={now} />}
     </g>
   );
@@ -54,13 +49,13 @@ export function Card({ name, ring, now, heading, diskSlowness = 1, ...props }: N
 
 /** Laying out the words takes the most time, and most steps change only one card. */
 const Contents = memo(
-  function Contents(props: CardProps & { readonly longName: string; readonly hasHeading: boolean }): JSX.Element {
+  function Contents(props: CardProps & { readonly longName: string }): JSX.Element {
     const { box, row, place, face } = props;
     if (face.footer) return <WrappedWords {...props} />;
     const sizes = { ...props.sizes, pad: diskPad(props) };
     return (
       <>
-        {!props.hasHeading && <Memory {...props} />}
+        <Memory {...props} />
         {box.id === props.markedDisk && <path className="card-outline" d={lowerHalf(box, row)} />}
         {place.kept !== null && <Disk {...props} sizes={sizes} />}
       </>

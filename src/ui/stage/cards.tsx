@@ -18,19 +18,21 @@ import { alignedLogs } from './aligned-logs';
 import { voteBefore } from './before';
 import { Card } from './card';
 import { useRunningFooters } from './card-footer';
-import { CauseBox } from './cause-box';
+import { CauseOutline } from './cause-outline';
 import { describeCard, withRing } from './describe-card';
 import { describeCuts } from './describe-cuts';
 import type { Flight } from './flights';
-import type { PlacedCause } from './place-cause';
+import { causeOn, type PlacedCause } from './place-cause';
 import { useRings, useRunningRings } from './ring';
 import type { Box, Row } from './row';
 import type { Sizes } from './sizes';
+import { unwiredFace } from './unwired-face';
 import { useArrivals } from './use-arrivals';
 import { useCardButton } from './use-card-button';
 import { shownInstant } from './use-flight';
 import { usePointed } from './use-pointed';
 import { useSlide } from './use-slide';
+import type { Wire } from './wires-in';
 
 export interface CardsProps {
   readonly isNumbered: boolean;
@@ -43,6 +45,7 @@ export interface CardsProps {
   readonly measures: Measures;
   readonly chosen: Box | null;
   readonly cause: PlacedCause | null;
+  readonly wires: readonly Wire[];
   /** The messages in the sky. A new entry lands from the one that has brought it. */
   readonly flights: RefObject<readonly Flight[] | null>;
 }
@@ -59,6 +62,7 @@ export function Cards({
   isNumbered,
   markedDisk,
   cause,
+  wires,
   flights,
 }: CardsProps): JSX.Element {
   const words = useWords();
@@ -117,13 +121,13 @@ export function Cards({
       {row.boxes.map((box, i) => {
         const place = places[i] as Place;
         const before = voteBefore(run.telling.lanes[i], place, world.now);
-        const heading = cause?.process === box.id ? cause.heading : null;
         return (
           <g key={box.id} {...card(i)}>
             <Card
-              {...{ box, row, sizes, place, before, words, now, heading }}
+              {...{ box, row, sizes, place, before, words, now }}
+              cause={causeOn(box, cause)}
               log={logs?.[i] ?? null}
-              face={faces[i] as Face}
+              face={unwiredFace(faces[i] as Face, i, wires)}
               ring={rings[i] ?? null}
               pointed={pointed?.[i] ?? null}
               markedDisk={markedDisk}
@@ -133,14 +137,14 @@ export function Cards({
             {box.id === chosen?.id && (
               <Outline
                 box={box}
-                top={row.top - (heading?.rise ?? 0)}
+                top={row.top}
                 bottom={place.kept === null && !faces[i]?.footer ? row.foot : row.bottom}
               />
             )}
           </g>
         );
       })}
-      {cause && <CauseBox cause={cause} />}
+      {cause && <CauseOutline cause={cause} />}
     </svg>
   );
 }

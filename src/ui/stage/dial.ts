@@ -10,7 +10,7 @@ export interface Dial {
   readonly nameSize?: number;
 }
 
-type Shape = Pick<CardProps, 'box' | 'row' | 'sizes' | 'place' | 'face'>;
+export type Shape = Pick<CardProps, 'box' | 'row' | 'sizes' | 'place' | 'face'>;
 
 /** A card without room beside its name has its words below it. */
 export const isUpright = ({ box, row }: Shape): boolean =>
@@ -45,4 +45,14 @@ export function dialOf(shape: Shape): Dial {
   }
   const radius = Math.min(sizes.name * 1.05, height * 0.41, box.width * 0.08 + 9.5);
   return { x: box.x + Math.min(sizes.pad, box.width * 0.04) + radius, y: (top + bottom) / 2, radius };
+}
+
+/** Where the words of a card without a footer begin, and the width that they have. */
+export function wordsRoomOf(shape: Shape): { readonly left: number; readonly room: number } {
+  const { box } = shape;
+  if (isUpright(shape)) return { left: box.x + 2, room: box.width - 4 };
+  const { x, radius } = dialOf(shape);
+  const gap = x - radius - box.x;
+  const left = x + radius + gap;
+  return { left, room: box.x + box.width - left - Math.max(5, gap * 0.7) };
 }

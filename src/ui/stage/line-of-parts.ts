@@ -31,6 +31,8 @@ interface LineSizes {
   readonly font: number;
   readonly mark: number;
   readonly isBold?: boolean;
+  /** Between two pieces, in ems. */
+  readonly gap?: number;
   readonly smallestFont?: number | undefined;
   /** Words that must shrink below this size keep its height, and only get narrower. */
   readonly condensedBelow?: number;
@@ -79,7 +81,7 @@ function markHeight(parts: readonly Part[], { mark }: LineSizes, step: number, r
 export const emptyLine: Line = { font: 0, mark: 0, pieces: [], width: 0 };
 
 function lay(parts: readonly Part[], was: string | null, sizes: LineSizes, words: Translate): Line {
-  const gap = sizes.font * 0.32;
+  const gap = sizes.font * (sizes.gap ?? 0.32);
   const pieces: Piece[] = [];
   let end = 0;
   const write = (text: string, isOver: boolean): void => {

@@ -70,7 +70,7 @@ export const Pieces = ({
     {pieces.map((piece) =>
       piece.type === 'words' ? (
         <text
-          key={piece.text}
+          key={`${piece.x} ${piece.text}`}
           className={
             piece.isOver ? 'card-words card-quiet' : isBold && !piece.isLight ? 'card-words card-title' : 'card-words'
           }

@@ -1,43 +1,39 @@
 import { use } from 'react';
-import type { Cause } from '../../engine/contract/cause';
+import type { Cause, CauseLine } from '../../engine/contract/cause';
 import { isDown, type Place, type Story } from '../../engine/contract/story';
 import type { Translate } from '../../engine/i18n/translator';
 import { useWords } from '../../engine/i18n/use-words';
-import { isByHand } from '../../engine/kernel/by-hand';
 import type { ProcessId } from '../../engine/kernel/ids';
 import type { ProtocolTypes } from '../../engine/kernel/protocol';
 import { nameIn, positionOf } from '../../engine/kernel/world';
 import type { AnyTrace, AnyWorld } from '../../engine/runs/any-trace';
 import { facesIn } from '../../engine/story/faces-in';
+import { cutTo } from '../../engine/text/text-width';
 import type { Kind, Measures } from '../layout/measures';
-import { type Heading, headingOf } from './card-heading';
-import type { CardProps } from './card-props';
-import { type CauseFonts, type CauseLine, causeLine } from './cause-line';
-import { dialOf, isUpright, memoryOf } from './dial';
+import { memoryOf, wordsRoomOf } from './dial';
+import { emptyLine, firstFitting, type Line } from './line-of-parts';
 import { IsAsking } from './ring';
-import { middleOf, type Row } from './row';
+import { type Box, middleOf, type Row } from './row';
 import type { Sizes } from './sizes';
-import type { Area } from './texts';
 
-export interface PlacedCause extends Placement {
-  readonly process: ProcessId;
-  readonly name: string;
-}
-
-interface Placement {
-  readonly line: CauseLine;
-  /** The upper left corner of its box. */
+export interface Rectangle {
   readonly x: number;
   readonly y: number;
-  /** What its card says above it. Null for a callout, which leaves the card as it is. */
-  readonly heading: Heading | null;
-  /** What the callout or the grown card takes of the sky. */
-  readonly inSky: Area;
-  /** Where a callout touches its card. */
-  readonly tip: { readonly x: number; readonly y: number } | null;
+  readonly width: number;
+  readonly height: number;
 }
 
-interface Stage {
+export interface PlacedCause {
+  readonly process: ProcessId;
+  /** Its longest form, for a screen reader. */
+  readonly spoken: string;
+  readonly line: Line;
+  readonly outline: Rectangle;
+  /** Null if the line is among the words of its card. A card that is too narrow has it on this plate, at its foot. */
+  readonly plate: Rectangle | null;
+}
+
+export interface Stage {
   readonly world: AnyWorld;
   readonly row: Row;
   readonly places: readonly Place[];
@@ -47,87 +43,64 @@ interface Stage {
   readonly measures: Measures;
 }
 
-/** A cause could answer an open question. In a run by hand, it would cover the messages that wait above the cards. */
+/** A cause could answer an open question. */
 export function usePlacedCause(cause: Cause | undefined, stage: Stage): PlacedCause | null {
   const words = useWords();
-  return use(IsAsking) || cause === undefined || isByHand(stage.world) ? null : placeCause(cause, stage, words);
+  return use(IsAsking) || cause === undefined ? null : placeCause(cause, stage, words);
 }
 
-/** On its card if it is large enough there, or else in a callout. A dead process shows none. */
-export function placeCause(cause: Cause, stage: Stage, words: Translate): PlacedCause | null {
+/** The line that this card has among its words. */
+export const causeOn = ({ id }: Box, cause: PlacedCause | null | undefined): Line | null =>
+  cause?.process === id && cause.plate === null ? cause.line : null;
+
+const fonts: Readonly<Record<Kind, readonly [most: number, least: number]>> = {
+  projector: [24, 24],
+  laptop: [19, 17],
+  compact: [17, 15],
+  phone: [14, 13],
+};
+/** Below their least size, letters keep their height. They can narrow to this share of their width. */
+const narrowest = 0.84;
+/** In ems. Users choose the values of Paxos. */
+const longest = { value: 5, plate: 10 };
+
+/** Chooses the longest form that its card has room for. A dead process shows none. */
+export function placeCause({ process, lines }: Cause, stage: Stage, words: Translate): PlacedCause | null {
   const { world, row, sizes, measures } = stage;
-  const i = positionOf(world, cause.process);
+  const i = positionOf(world, process);
   const [box, place, face] = [row.boxes[i], stage.places[i], facesIn(world, stage.story, stage.trace)[i]];
   if (box === undefined || place === undefined || face === undefined || isDown(place)) return null;
-  const card = { box, row, sizes, place, face, words, before: null };
-  const placement = onCard(cause, card, measures) ?? inCallout(cause, card, measures);
-  return { ...placement, process: cause.process, name: nameIn(world, cause.process) };
+  const card = { box, row, sizes, place, face };
+  const [font, least] = row.smallestFont ? [row.smallestFont, row.smallestFont] : fonts[measures.kind];
+  const fitting = (room: number, share = narrowest): Line | undefined =>
+    lines.flatMap((line) => lineIn(line, room, { font, least, share }, words) ?? [])[0];
+  const whole = (lines[0] ?? []).map((part) => (typeof part === 'string' ? part : words(part))).join(' ');
+  const spoken = words('story.cause.spoken', { name: nameIn(world, process), cause: whole });
+  const { top, bottom } = memoryOf(card);
+  const outline = { x: box.x, y: top, width: box.width, height: bottom - top };
+  const inCard = face.footer ? undefined : fitting(wordsRoomOf(card).room);
+  if (inCard) return { process, spoken, line: inCard, outline, plate: null };
+  const { margin, width: page } = measures;
+  const line = fitting(longest.plate * font) ?? fitting(page - 2 * margin - font, 0) ?? emptyLine;
+  const [width, height] = [Math.max(box.width, line.width + font), font * 1.4];
+  const x = Math.max(margin, Math.min(middleOf(box) - width / 2, page - margin - width));
+  // There it hides neither the messages nor the votes of the neighbours.
+  const y = Math.max(bottom, place.kept === null ? 0 : row.bottom - height);
+  return { process, spoken, line, outline: { ...outline, height: y + height - top }, plate: { x, y, width, height } };
 }
 
-/** The largest sizes, and the smallest that are still worth reading on a card. */
-const fonts: Readonly<Record<Kind, readonly [most: CauseFonts, least: CauseFonts]>> = {
-  projector: [
-    { large: 44, small: 24 },
-    { large: 32, small: 24 },
-  ],
-  laptop: [
-    { large: 44, small: 17 },
-    { large: 30, small: 15 },
-  ],
-  compact: [
-    { large: 34, small: 17 },
-    { large: 24, small: 15 },
-  ],
-  phone: [
-    { large: 28, small: 15 },
-    { large: 22, small: 15 },
-  ],
-};
-
-function largestLine(
-  cause: Cause,
-  kind: Kind,
+function lineIn(
+  parts: CauseLine,
+  room: number,
+  { font, least, share }: Readonly<Record<'font' | 'least' | 'share', number>>,
   words: Translate,
-  room: Pick<CauseLine, 'width' | 'height'>,
-): CauseLine | null {
-  const [most, least] = fonts[kind];
-  for (let small = most.small; small >= least.small; small -= 2)
-    for (let large = most.large; large >= least.large; large -= 2) {
-      const line = causeLine(cause, { large, small }, words);
-      if (line.width <= room.width && line.height <= room.height) return line;
-    }
-  return null;
-}
-
-/** Between the box and what is around it. */
-const inset = 6;
-
-function onCard(cause: Cause, card: CardProps, { kind }: Measures): Placement | null {
-  if (isUpright(card) || card.face.footer) return null;
-  const [dial, { top, bottom }] = [dialOf(card), memoryOf(card)];
-  const x = dial.x + dial.radius + inset;
-  const room = { width: card.box.x + card.box.width - inset - x, height: bottom - top - 2 * inset };
-  const line = largestLine(cause, kind, card.words, room);
-  const heading = line && headingOf(card);
-  if (line === null || heading === null) return null;
-  const width = Math.min(room.width, line.width + line.large);
-  const inSky = { x: middleOf(card.box), y: top - heading.rise / 2, width: card.box.width, height: heading.rise };
-  return { line: { ...line, width, height: room.height }, x, y: top + inset, heading, inSky, tip: null };
-}
-
-function inCallout(cause: Cause, { box, row, words }: CardProps, measures: Measures): Placement {
-  const { kind, margin, width, sky } = measures;
-  const [, least] = fonts[kind];
-  const bottom = row.top - least.small / 2;
-  // It stands at the top of the sky, because every message starts and ends just above the cards.
-  const room = { width: width - 2 * margin, height: (bottom - sky.top) * 0.7 };
-  const shrunk = (): CauseLine => {
-    const share = Math.min(1, room.width / causeLine(cause, least, words).width);
-    return causeLine(cause, { large: least.large * share, small: least.small * share }, words);
-  };
-  const line = largestLine(cause, kind, words, room) ?? shrunk();
-  const x = Math.max(margin, Math.min(middleOf(box) - line.width / 2, width - margin - line.width));
-  const y = Math.min(sky.top + inset, bottom - line.height);
-  const inSky = { x: x + line.width / 2, y: y + line.height / 2, width: line.width, height: line.height };
-  return { line, x, y, heading: null, inSky, tip: { x: middleOf(box), y: row.top + 1 } };
+): Line | null {
+  const sentences = parts.map((part) =>
+    typeof part === 'string' ? { id: 'story.plain', values: { text: cutTo(part, longest.value, 1) } } : part,
+  );
+  const sizes = { font, mark: 0, isBold: true, gap: 0.2, smallestFont: least * share, condensedBelow: least };
+  const line = firstFitting([sentences], null, room, sizes, words);
+  return (
+    line && { ...line, pieces: line.pieces.map((piece, i) => ({ ...piece, isLight: typeof parts[i] !== 'string' })) }
+  );
 }

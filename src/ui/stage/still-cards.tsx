@@ -11,14 +11,17 @@ import { alignedLogs } from './aligned-logs';
 import { voteBefore } from './before';
 import { Card } from './card';
 import type { CardsProps } from './cards';
-import { CauseBox } from './cause-box';
-import type { PlacedCause } from './place-cause';
+import { CauseOutline } from './cause-outline';
+import { causeOn, type PlacedCause } from './place-cause';
 import { useRings } from './ring';
+import { unwiredFace } from './unwired-face';
 import type { Pointed } from './use-pointed';
+import type { Wire } from './wires-in';
 
 interface StillProps extends Pick<CardsProps, 'world' | 'row' | 'places' | 'sizes'> {
   readonly markedDisk?: number | undefined;
   readonly cause?: PlacedCause | null;
+  readonly wires?: readonly Wire[];
   readonly pointed?: readonly Pointed[] | null;
   readonly trace: AnyTrace;
   readonly story: Story<ProtocolTypes>;
@@ -28,7 +31,7 @@ interface StillProps extends Pick<CardsProps, 'world' | 'row' | 'places' | 'size
 }
 
 /** All processes at one instant, without anything to click. */
-export function StillCards({ story, lanes, cause, pointed, ...props }: StillProps): JSX.Element {
+export function StillCards({ story, lanes, cause, pointed, wires = [], ...props }: StillProps): JSX.Element {
   const words = useWords();
   const { world, row, places, sizes, now } = props;
   const faces = facesIn(world, story, props.trace);
@@ -47,16 +50,16 @@ export function StillCards({ story, lanes, cause, pointed, ...props }: StillProp
             {...{ box, row, sizes, place, before, words, now }}
             log={logs?.[i] ?? null}
             pointed={pointed?.[i] ?? null}
-            face={faces[i] as Face}
+            face={unwiredFace(faces[i] as Face, i, wires)}
             ring={rings[i] ?? null}
             markedDisk={props.markedDisk}
             diskSlowness={world.processes[i]?.disk.slowness}
-            heading={cause?.process === box.id ? cause.heading : null}
+            cause={causeOn(box, cause)}
             name={nameIn(world, box.id)}
           />
         );
       })}
-      {cause && <CauseBox cause={cause} />}
+      {cause && <CauseOutline cause={cause} />}
     </>
   );
 }

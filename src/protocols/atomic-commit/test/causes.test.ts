@@ -13,7 +13,7 @@ delay VOTE P3 -> C by 1s
 run until C timer votes
 deliver VOTE P3 -> C
 run settled`;
-  expect(causesOf(commands)).toEqual(['abort at C: Yes (P1) Yes (P2) ? (P3: no answer)']);
+  expect(causesOf(commands)).toEqual(['abort at C: 2/3 Yes (P3: no answer)']);
 });
 
 it('an abort after a No does not show the votes that are missing', () => {

@@ -21,9 +21,7 @@ export const checkCauses = (play) =>
       if (['foundNothing', 'returns.forgot', 'restored'].includes(kind)) {
         const tx = transaction(pastAt(trace, step));
         const outcome = variant === 'presumed-commit' && contextOf(own).tx !== tx ? 'commit' : 'abort';
-        return decisionIn(coordinatorAt(chosen - 1).disk.stable.log, tx)
-          ? []
-          : [`? → ${outcome}; found no decision on disk`];
+        return decisionIn(coordinatorAt(chosen - 1).disk.stable.log, tx) ? [] : [`no decision on disk → ${outcome}`];
       }
       const { votes, hasPrecommitted, acks: now } = contextOf(coordinatorAt(chosen));
       // It forgets the ACKs when it announces its decision.
@@ -34,10 +32,11 @@ export const checkCauses = (play) =>
         return { YES: 'Yes', NO: 'No' }[votes[id]];
       };
       return [
-        (countsAcks ? 'PreCommit ' : '') +
+        (countsAcks ? 'PreCommit: ' : '') +
           answersText(
             participants.map((id) => [name(id), answerOf(id)]),
             'no answer',
+            countsAcks ? 'ACK' : 'Yes',
           ),
       ];
     },
@@ -49,7 +48,7 @@ function timeoutTexts(trace, step, id) {
     ({ occurrence }) => occurrence.process === id && occurrence.event?.timer === 'decision',
   );
   const [before, after] = [index - 1, index].map((each) => processOf(worldAt(trace, each), id).state.value);
-  if (before === after) return ['timeout → ask; got no decision'];
-  if (trace.setup.config.variant === 'skeen') return ['timeout → take over; got no decision'];
-  return [`timeout (${before === 'prepared' ? 'has' : 'no'} PreCommit) → ${/commit|abort/.exec(after)}`];
+  if (before === after) return ['timeout → ask (got no decision)'];
+  if (trace.setup.config.variant === 'skeen') return ['timeout → take over (got no decision)'];
+  return [`timeout, ${before === 'prepared' ? 'has' : 'no'} PreCommit → ${/commit|abort/.exec(after)}`];
 }

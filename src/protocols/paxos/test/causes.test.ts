@@ -14,5 +14,5 @@ run 1ms
 crash S3
 timer S1 silence in 0ms
 run 30ms`;
-  expect(causesIn(multiPaxosEntry, scenario)).toEqual(['finishes at S1: slot 1 → x; S2 had accepted x']);
+  expect(causesIn(multiPaxosEntry, scenario)).toEqual(['finishes at S1: slot 1 → x (S2 had accepted x)']);
 });

@@ -23,12 +23,12 @@ const variants = {
     const start = wanted === null || wanted === value ? 'must keep' : `${wanted} →`;
     return promises
       .filter(({ accepted }) => accepted?.value === value)
-      .map(({ from }) => `${start} ${value}; ${name(from)} had accepted ${value}`);
+      .map(({ from }) => `${start} ${value} (${name(from)} had accepted ${value})`);
   },
   'multi-paxos': ({ lead, stable }, name, { slot, value }) =>
     lead.promises
       .filter(({ votes }) => votes[slot - stable.slots.open]?.value === value)
-      .map(({ from }) => `slot ${slot} → ${value}; ${name(from)} had accepted ${value}`),
+      .map(({ from }) => `slot ${slot} → ${value} (${name(from)} had accepted ${value})`),
   'fast-paxos': ({ proposer: { promises, proposal } }) => {
     const reports = promises.flatMap(({ accepted }) => accepted ?? []);
     const values = reports.filter(({ ballot }) => ballot === newestOf(reports).ballot).map(({ value }) => value);

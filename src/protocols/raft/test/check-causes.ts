@@ -12,17 +12,17 @@ export const checkCauses = (play) =>
     const row = (title, a, b, other) => [a > b && `${title} ${a} (${name(own.id)}) > ${b} (${name(other)})`];
     if (claim.kind === 'givesUp') {
       const old = stableOf(processOf(before, claim.actor)).term;
-      return from === own.id && !message.granted ? row('term (old request)', message.term, old, claim.actor) : [];
+      return from === own.id && !message.granted ? row('old request: term', message.term, old, claim.actor) : [];
     }
     if (claim.contest) {
       const [mine, theirs] = [lastPosition(log), message.last];
       return mine.term === theirs.term
-        ? row('last index (same last term)', mine.index, theirs.index, from)
-        : row('last term (newer log)', mine.term, theirs.term, from);
+        ? row('same last term, last index', mine.index, theirs.index, from)
+        : row('newer log: last term', mine.term, theirs.term, from);
     }
     const hasAsked = (each) =>
       claim.kind === 'refuses' ? each.id === from : stableOf(each).term === term && stableOf(each).votedFor === each.id;
     return world.processes
       .filter((each) => each.id !== votedFor && hasAsked(each))
-      .map(({ id }) => `already voted ${name(votedFor)}; no vote for ${name(id)} in term ${term}`);
+      .map(({ id }) => `already voted ${name(votedFor)} (no vote for ${name(id)} in term ${term})`);
   });

@@ -20,15 +20,10 @@ export function amountCause(
   { milestone, process, facts }: Pick<Reached, 'milestone' | 'process' | 'facts'>,
 ): Cause | undefined {
   const [free, amount, sign] = [Number(facts.free), Number(facts.amount), signs[milestone]];
-  const name = { shows: say(processOf(world, process)?.kind === 'stock' ? 'story.cause.stock' : 'story.cause.money') };
-  if (milestone === 'refused') {
-    const had = { shows: String(free), label: say('story.cause.had') };
-    return { process, parts: [name, had, { shows: '<' }, { shows: String(amount), label: say('story.cause.needed') }] };
-  }
-  if (sign === undefined) return undefined;
-  return {
-    process,
-    parts: [name, { shows: String(free - sign * amount), isFaint: true }, { shows: '→' }, { shows: String(free) }],
-    note: say(`story.cause.${milestone}`, { amount }),
-  };
+  const isRefused = milestone === 'refused';
+  if (sign === undefined && !isRefused) return undefined;
+  const name = say(processOf(world, process)?.kind === 'stock' ? 'story.cause.stock' : 'story.cause.money');
+  const values = (sign === undefined ? [free, '<', amount] : [free - sign * amount, '→', free]).map(String);
+  const note = isRefused ? say('story.cause.needed') : say(`story.cause.${milestone}`, { amount });
+  return { process, lines: [[name, ...values, note], [name, ...values], values] };
 }

@@ -11,14 +11,14 @@ export const checkCauses = (play) =>
     const [had, has] = [versions[versions.indexOf(disk.writing?.stable) - 1]?.free, stable.free];
     const { amount } = recordOf(stable, claim.says.values.order);
     const texts = {
-      applied: `${had} → ${has}; deducted ${had - has}`,
-      tried: `${had} → ${has}; froze ${had - has}`,
-      compensated: `${had} → ${has}; gave ${has - had} back`,
-      released: `${had} → ${has}; released ${has - had}`,
-      refused: has < amount && `${has} (had) < ${amount} (needed)`,
-      empty: `${had} → ${had}; nothing to give back`,
-      late: `${has} → ${has}; the order was cancelled`,
-      repeated: `${has} → ${has}; had this call before`,
+      applied: `${had} → ${has} (deducted ${had - has})`,
+      tried: `${had} → ${has} (froze ${had - has})`,
+      compensated: `${had} → ${has} (gave ${has - had} back)`,
+      released: `${had} → ${has} (released ${has - had})`,
+      refused: has < amount && `${has} < ${amount} (too little)`,
+      empty: `${had} → ${had} (nothing to give back)`,
+      late: `${has} → ${has} (the order was cancelled)`,
+      repeated: `${has} → ${has} (had this call before)`,
     };
     return [`${own.kind === 'stock' ? 'stock' : 'balance'} ${texts[claim.kind]}`];
   });

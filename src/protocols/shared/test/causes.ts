@@ -7,12 +7,19 @@ import { tell } from '../../../engine/story/telling';
 import { playedIn } from './played';
 
 const t = createTranslator('en');
-const textOf = (part) => (typeof part === 'string' ? part : (part.label ?? t(part)));
+const textOf = (line) => line.map((part) => (typeof part === 'string' ? part : t(part))).join(' ');
 
-/** As a user reads it: "zxid (same epoch) 1.2 (S3) > 1.1 (S4)", or "y → x; A3 had accepted x". */
-export const causeText = ({ parts, note }: Cause): string =>
-  parts.map(({ shows, label }) => textOf(shows) + (label ? ` (${textOf(label)})` : '')).join(' ') +
-  (note ? `; ${t(note)}` : '');
+/** Its longest form: "same epoch, zxid 1.2 (S3) > 1.1 (S4)", or "y → x (A3 had accepted x)". */
+export const causeText = ({ lines }: Cause): string => textOf(lines[0]);
+
+/** A shorter form only leaves things out, so it is true if the longest is. */
+function addsValues({ lines: [longest, ...shorter] }: Cause): boolean {
+  const whole = textOf(longest);
+  return shorter.some((line) => {
+    const values = line.filter((part) => typeof part === 'string').flatMap((part) => part.match(/[\w<>→]+/g) ?? []);
+    return !new RegExp(values.join('.*')).test(whole);
+  });
+}
 
 /** The causes in the story of a scenario, each with the kind of its claim and the card that shows it. */
 export function causesIn(entry, scenario: string): readonly string[] {
@@ -27,6 +34,7 @@ export const falseCauses = ({ trace, scenes }, kinds: readonly string[], allowed
   scenes.flatMap(({ step: shown, claim }) => {
     const { cause, kind, step = shown } = claim;
     if (!cause) return kinds.includes(kind) ? `step ${step}: ${kind} has no cause` : [];
+    if (addsValues(cause)) return `step ${step}: a short form differs from ${causeText(cause)}`;
     const [before, world] = [worldAt(trace, step - 1), worldAt(trace, step)];
     const name = (id) => nameIn(world, id);
     const texts = allowed({ trace, step, claim, before, world, name, own: processOf(world, cause.process) });
@@ -36,13 +44,10 @@ export const falseCauses = ({ trace, scenes }, kinds: readonly string[], allowed
   });
 
 /** The text of at most three answers, each a name with Yes, ACK, No or nothing. */
-export function answersText(answers, missing: string): string {
-  const group = (wanted, shows, why) => {
-    const names = answers.filter(([, answer]) => answer === wanted).map(([name]) => name);
-    return names.length === 0 ? null : `${shows} (${names.length === 3 ? '3 of 3' : names.join(', ')}: ${why})`;
-  };
-  const agreed = answers
-    .filter(([, answer]) => answer && answer !== 'No')
-    .map(([name, answer]) => `${answer} (${name})`);
-  return agreed.concat(group('No', 'No', 'one is enough') ?? group(undefined, '?', missing) ?? []).join(' ');
+export function answersText(answers, missing: string, yes = 'Yes'): string {
+  const namesOf = (wanted) => answers.filter(([, answer]) => answer === wanted).map(([name]) => name);
+  const note = (names, why) =>
+    names.length === 0 ? '' : ` (${names.length === 3 ? '3 of 3' : names.join(', ')}: ${why})`;
+  if (namesOf('No').length > 0) return `No${note(namesOf('No'), 'one is enough')}`;
+  return `${namesOf(yes).length}/${answers.length} ${yes}${note(namesOf(undefined), missing)}`;
 }

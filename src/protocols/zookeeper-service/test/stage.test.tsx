@@ -108,7 +108,7 @@ it('the cards show that a server lacks a write, and what that write does', () =>
 
 it('the card of a server shows a call without a session, but only for a while', () => {
   expect(wordsOf('{/x: old}', 'S1 get /x', '')).toContain('S1 FOLLOWING get /x: old');
-  expect(wordsOf('{/x: old}', 'S1 get /x', 'run 3s')).toContain('S1 FOLLOWING listens to S3');
+  expect(wordsOf('{/x: old}', 'S1 get /x', 'run 3s')).toContain('S1 FOLLOWING 1.2');
 });
 
 const runWith = (setup: string, commands: string) =>

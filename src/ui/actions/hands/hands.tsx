@@ -10,6 +10,7 @@ import { inEnglish } from '../../keys/key-press';
 import { useKeys } from '../../keys/use-keys';
 import type { Measures } from '../../layout/measures';
 import { scissors } from '../../stage/pieces';
+import type { Stage } from '../../stage/place-cause';
 import { type Box, middleOf, type Row, sideAt } from '../../stage/row';
 import { sliding } from '../../stage/use-slide';
 import { barAt, barTop, useDeeds } from '../menu/use-deeds';
@@ -17,6 +18,7 @@ import { useMouseActivity } from '../use-mouse-activity';
 import { actAt, actOfMove, type Gap, gapAlong, gapsIn } from './gaps';
 import { GesturePicture } from './gesture-picture';
 import { scissorsOf } from './offer-scissors';
+import { RestartButtons } from './restart-buttons';
 import { type Gesture, useGesture } from './use-gesture';
 import './hands.css';
 
@@ -27,8 +29,16 @@ export interface HandsProps {
 
 const directions: Readonly<Record<string, number>> = { '<': -1, '>': 1 };
 
-/** Cuts and heals the network between two cards, and moves a card across a cut. It must be a sibling of the cards. */
-export function Hands({ row, measures }: HandsProps): JSX.Element {
+/** The controls that lie over the cards. They must be siblings of the cards. */
+export const Hands = (stage: Stage): JSX.Element => (
+  <>
+    <RestartButtons {...stage} />
+    {stage.row.form !== 'column' && stage.row.boxes.length > 1 && <Gaps {...stage} />}
+  </>
+);
+
+/** Cuts and heals the network between two cards, and moves a card across a cut. */
+function Gaps({ row, measures }: HandsProps): JSX.Element {
   const t = useWords();
   const player = usePlayerStore();
   const setup = usePlayer((state) => currentTrace(state).setup);
@@ -87,7 +97,13 @@ export function Hands({ row, measures }: HandsProps): JSX.Element {
   const forget = ({ currentTarget }: SyntheticEvent): void => currentTarget.removeAttribute('data-offered');
   const heights = { '--top': row.top, '--bottom': row.bottom, '--sky': measures.sky.top } as CSSProperties;
   return (
-    <div ref={cover} className="hands" style={heights} data-busy={gesture !== null || undefined}>
+    <div
+      ref={cover}
+      className="hands"
+      style={heights}
+      data-split={row.cuts.length > 0 || undefined}
+      data-busy={gesture !== null || undefined}
+    >
       {gapsIn(row).map((gap) => {
         const name = t(gap.isCut ? 'hands.heal' : 'hands.cut', { left: nameOf(gap.left), right: nameOf(gap.right) });
         return (

@@ -5,6 +5,7 @@ import type { ProtocolTypes } from '../../../engine/kernel/protocol';
 import type { Sentence } from '../../../engine/kernel/sentence';
 import { type Process, positionOf, sidesOf } from '../../../engine/kernel/world';
 import type { AnyWorld } from '../../../engine/runs/any-trace';
+import { shownLife } from '../../../engine/story/faces-in';
 import { isCutOff } from '../../../state/player/acts/targets';
 import { writeVerb } from '../../../state/player/acts/write-verb';
 
@@ -18,9 +19,12 @@ export interface Verb {
   readonly deed: Act<ProtocolTypes> | string;
 }
 
+const restart: Sentence = { id: 'story.verb.restart', values: {} };
+
 export function verbsFor(process: Process<ProtocolTypes>, world: AnyWorld, { story }: ProtocolEntry): readonly Verb[] {
   const { id, status } = process;
   const isUp = status === 'up' || status === 'paused';
+  const hasDied = shownLife(story.place(process, world)) === 'down';
   const own = status === 'up' ? story.verb?.(process, world) : null;
   const verb = status === 'up' ? (own ?? writeVerb(story, world, id)) : null;
   // A process that is cut off with others returns with them. Otherwise the split would become a tangle of cuts.
@@ -31,7 +35,7 @@ export function verbsFor(process: Process<ProtocolTypes>, world: AnyWorld, { sto
     ...(status === 'paused' ? [{ id: 'resume', deed: { type: 'resume', process: id } } as const] : []),
     isUp
       ? { id: 'crash', deed: { type: 'crash', process: id } }
-      : { id: 'start', deed: { type: 'start', process: id } },
+      : { id: 'start', deed: { type: 'start', process: id }, ...(hasDied && { says: restart }) },
     isCutOff(world, id)
       ? { id: 'heal', deed: { type: 'heal', who: isWithOthers ? [] : [id] } }
       : { id: 'isolate', deed: { type: 'partition', groups: [[id]] } },

@@ -132,6 +132,7 @@ function RunPicture({
         data-pointing={stretch.trace.setup.processes.some(({ name }) => name === pointed) || undefined}
         data-view-height={factsOfView(viewOf(picture)).height}
         data-split={isSplit || undefined}
+        data-goal={stop.kind === 'try' || undefined}
         data-sealed={isSealed || undefined}
         data-testid="stop-picture"
       >

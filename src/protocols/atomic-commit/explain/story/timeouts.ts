@@ -6,7 +6,7 @@ import type { Step } from '../../../../engine/kernel/trace';
 import { at } from '../../../../engine/kernel/vector';
 import type { AtomicCommit } from '../../model/state';
 import { type CommitPast, choices, rulesIn } from './course';
-import { decisionToken, say } from './parts';
+import { say } from './parts';
 
 /** What a participant of three-phase commit does when it has waited in vain. Only in the book's variant does it decide. */
 type Result = 'commit' | 'abort' | 'takesOver' | 'asks';
@@ -24,14 +24,12 @@ export function timeoutCause(step: Step<AtomicCommit> | undefined): Cause | unde
   const [result, process] = [resultOf(step), step && actorOf(step)];
   if (result === undefined || process === undefined || process === null) return undefined;
   if (result === 'commit' || result === 'abort') {
-    const timeout = {
-      shows: say('cause.timeout'),
-      label: say('cause.preCommit', { hasPreCommit: result === 'commit' }),
-    };
-    return { process, parts: [timeout, { shows: '→' }, { shows: decisionToken(result) }] };
+    const values = { hasPreCommit: result === 'commit' };
+    const [long, short] = [say('cause.timeoutWith', values), say('cause.preCommit', values)];
+    return { process, lines: [[long, '→', result], [short, '→', result], [long], [short]] };
   }
-  const parts = [say('cause.timeout'), '→', say('cause.reaction', { result })].map((shows) => ({ shows }));
-  return { process, parts, note: say('cause.noOutcome') };
+  const line = [say('cause.timeout'), '→', say('cause.reaction', { result })];
+  return { process, lines: [[...line, say('cause.noOutcome')], line, line.slice(0, 1)] };
 }
 
 /** The lines for a card whose decision came from its timer, the longest first. */

@@ -2,7 +2,6 @@ import type { Cause } from '../../../../engine/contract/cause';
 import type { Past } from '../../../../engine/contract/story';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import { nameIn } from '../../../../engine/kernel/world';
-import { voteToken } from '../../../shared/story';
 import { votesCause } from '../../../shared/votes-cause';
 import type { PaxosCommit, Value } from '../../model/commit/state';
 import type { Milestone } from '../story/parts';
@@ -12,7 +11,7 @@ export function foundVotes(past: Past<PaxosCommit>, { process, facts }: Mileston
   const [free, votes] = [facts.free as readonly ProcessId[], facts.votes as readonly Value[]];
   const answers = past.setup.config.participants.map((id, i) => ({
     name: nameIn(past, id),
-    token: free.includes(id) ? null : voteToken(votes[i] === 'prepared'),
+    isYes: free.includes(id) ? null : votes[i] === 'prepared',
   }));
   return votesCause(process, answers, 'unfound');
 }

@@ -12,7 +12,5 @@ export function slotCause(past: Past<MultiPaxos>, { self, lead }: MultiContext, 
   const promise = lead?.promises.find(({ votes }) =>
     votes.some((vote) => vote?.value === value && vote.ballot === found.ballot),
   );
-  return (
-    promise && reportedCause(self, { value, from: nameIn(past, promise.from) }, { shows: say('cause.slot', { slot }) })
-  );
+  return promise && reportedCause(self, { value, from: nameIn(past, promise.from) }, say('cause.slot', { slot }));
 }

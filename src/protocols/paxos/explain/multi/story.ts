@@ -149,9 +149,9 @@ function face(server: Server, world: World<MultiPaxos>): Face {
   if (role === 'plain') return titled('server');
   const leader = contextOf(server)?.leader ?? null;
   // A leader that was refused still has itself as the last known one.
-  const line =
-    leader === null || leader === server.id ? say('stance.waits') : say('face.of', { leader: nameIn(world, leader) });
-  return { ...titled('follower'), lines: [[line]] };
+  if (leader === null || leader === server.id) return { ...titled('follower'), lines: [[say('stance.waits')]] };
+  const lines = [[say('face.of', { leader: nameIn(world, leader) })]];
+  return { ...titled('follower'), lines, wireLines: lines };
 }
 
 function cellsOf(server: Server, earlier: number, chosen: readonly boolean[]): Pick<Place, 'cells' | 'earlier'> {

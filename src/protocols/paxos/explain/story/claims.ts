@@ -292,7 +292,7 @@ function proposes(past: PaxosPast, reached: Milestone, values: Facts): Claim {
   });
   const isOther = facts.wanted !== null && facts.wanted !== facts.value;
   const report = { value: heard.value, from: nameIn(past, heard.from) };
-  const cause = reportedCause(process, report, isOther ? { shows: String(facts.wanted), isFaint: true } : null);
+  const cause = reportedCause(process, report, isOther ? String(facts.wanted) : null);
   return claimOf(isOther ? 'mustPropose' : 'mustKeep', process, values, { ...more, because, cause, isKey: isOther });
 }
 

@@ -22,7 +22,7 @@ export function face(server: Server, world: World<Raft>): Face {
   const own = place(server, world);
   return {
     title: own.called ?? say(`face.title.${contextOf(server)?.role.type}`),
-    lines: linesOf(server, own, world),
+    ...(followerFace(server, own, world) ?? { lines: linesOf(server, own, world) }),
     era: say('kept.term', { term: stableOf(server).term }),
     hasEraInTitle: true,
   };
@@ -42,16 +42,21 @@ function linesOf(server: Server, { role, stance }: Place, world: World<Raft>): r
     if (coming === 0) return [[say('face.votes', { votes })], [say('face.votes.short', { votes })]];
     return [[say('face.coming', { votes, coming })], [say('face.coming.short', { votes, coming })]];
   }
-  const { leader } = context;
-  if (leader === null && isSavingVote(server, world)) return [[say('face.savesVote')], [say('face.savesVote.short')]];
-  if (leader === null)
-    return showsVote(server, world) ? [voteLine(server, world)] : [[say('face.waits')], [say('face.waits.short')]];
+  if (isSavingVote(server, world)) return [[say('face.savesVote')], [say('face.savesVote.short')]];
+  return showsVote(server, world) ? [voteLine(server, world)] : [[say('face.waits')], [say('face.waits.short')]];
+}
+
+/** Null unless it follows a leader. */
+function followerFace(server: Server, { stance }: Place, world: World<Raft>): Pick<Face, 'lines' | 'wireLines'> | null {
+  const leader = stateOf(server) === 'follower' ? (contextOf(server)?.leader ?? null) : null;
+  if (leader === null) return null;
+  if (counterOn(server, world) !== 'none') return { lines: [stance] };
   const link = world.links[positionOf(world, leader)]?.[positionOf(world, server.id)];
   const followed = processOf(world, leader);
   const isSilent = link?.cut || followed?.status !== 'up' || contextOf(followed)?.role.type !== 'leader';
   const named = { leader: nameIn(world, leader) };
-  if (counterOn(server, world) !== 'none') return [stance];
-  return [[say(isSilent ? 'face.silent' : 'stance.follows', named)], [say('face.of', named)]];
+  const lines = [[say(isSilent ? 'face.silent' : 'stance.follows', named)], [say('face.of', named)]];
+  return isSilent ? { lines } : { lines, wireLines: lines };
 }
 
 function voteLine(server: Server, world: World<Raft>): Place['stance'] {

@@ -16,11 +16,10 @@ export function votedCause(world: World<Raft>, voter: ProcessId, candidate?: Pro
     each.id !== votedFor && stateOf(each) === 'candidate' && termOf(each) === term;
   const refused = candidate ?? world.processes.find(isRival)?.id;
   if (votedFor === null || refused === undefined || !isOneLeaderATerm(world)) return undefined;
-  return {
-    process: voter,
-    parts: [{ shows: say('cause.voted') }, { shows: nameIn(world, votedFor) }],
-    note: say('cause.noVoteLeft', { term, name: nameIn(world, refused) }),
-  };
+  const name = nameIn(world, votedFor);
+  const line = [say('cause.voted'), name];
+  const note = say('cause.noVoteLeft', { term, name: nameIn(world, refused) });
+  return { process: voter, lines: [[...line, note], line, [say('cause.voted.short'), name]] };
 }
 
 /** If a refusal tells a candidate of a newer term, that term was its reason. */

@@ -7,7 +7,7 @@ import { ringOf } from '../../../shared/ring';
 import { finalizeWait } from '../../model/election/election';
 import type { ZooKeeper } from '../../model/state';
 import { initTime, syncTime } from '../../model/turn';
-import { contextOf, isLeaving, placeOf, type Server, voteOf } from '../ensemble';
+import { contextOf, isLeaving, leaderKnownTo, placeOf, type Server, voteOf } from '../ensemble';
 import { hasOwnLists, listOf } from '../voter-lists';
 import { isCut } from './overview';
 import { place } from './place';
@@ -41,7 +41,7 @@ export function face(server: Running<ZooKeeper>, world: World<ZooKeeper>, milest
 
 function usualFace(server: Running<ZooKeeper>, world: World<ZooKeeper>, milestones: Milestones): Face {
   const { role, stance } = place(server, world);
-  const { state } = placeOf(server);
+  const { state, phase } = placeOf(server);
   const common: Face = {
     title: { id: 'story.plain', values: { text: state } },
     era: say('kept.epoch', { epoch: server.disk.stable.currentEpoch }),
@@ -52,7 +52,11 @@ function usualFace(server: Running<ZooKeeper>, world: World<ZooKeeper>, mileston
   if (state === 'LEADING') return { ...common, look: 'elected', lines: [[say('face.needsQuorum')], stance] };
   const news = state === 'LOOKING' ? ofElection(server, milestones) : ofLeader(server, world);
   const vote = stance.find(isToken);
-  return { ...common, lines: [...news.map((sentence) => [sentence]), vote ? [say('face.votes'), vote] : stance] };
+  const lines = [...news.map((sentence) => [sentence]), vote ? [say('face.votes'), vote] : stance];
+  // A dead leader or a cut breaks the wire, but a paused leader does not.
+  const leader = leaderKnownTo(server);
+  const isListening = phase === 'broadcast' && leader !== null && processOf(world, leader)?.status === 'up';
+  return { ...common, lines, ...(isListening && { wireLines: lines }) };
 }
 
 function ofLeader(server: Running<ZooKeeper>, world: World<ZooKeeper>): readonly Sentence[] {

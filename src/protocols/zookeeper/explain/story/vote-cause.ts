@@ -6,6 +6,7 @@ import { contestCause } from '../../../shared/contest-cause';
 import type { Vote } from '../../model/messages';
 import type { ZooKeeper } from '../../model/state';
 import { voteOf } from '../ensemble';
+import { reportsWholeLog } from './basis';
 import { say } from './say';
 
 interface Rivals {
@@ -28,6 +29,8 @@ export function voteCause(
   if (contest !== null && !contest.rows.at(-1)?.decides)
     return contestCause(process, contest, [say('cause.epoch'), say('cause.zxid')]);
   if (winner.leader < loser.leader) return undefined;
-  const parts = [nameIn(world, winner.leader), '>', nameIn(world, loser.leader)].map((shows) => ({ shows }));
-  return { process, parts, note: say(contest === null ? 'cause.onlyId' : 'cause.id') };
+  const ids = [nameIn(world, winner.leader), '>', nameIn(world, loser.leader)];
+  // If a vote can hide writes, equal votes do not mean equal logs.
+  const tie = say(reportsWholeLog(world.setup.rulesOff) ? 'cause.sameLog' : 'cause.sameZxid');
+  return { process, lines: [[contest === null ? say('cause.onlyId') : tie, ...ids], [say('cause.id'), ...ids], ids] };
 }

@@ -1,0 +1,39 @@
+import type { Translate } from '../../../engine/i18n/translator';
+import { textWidth } from '../../../engine/text/text-width';
+import { dialOf, isUpright, memoryOf, type Shape, wordsRoomOf } from '../../stage/dial';
+import type { Rectangle } from '../../stage/place-cause';
+import { middleOf } from '../../stage/row';
+
+export interface RestartBox extends Rectangle {
+  /** The size of its label. Null if it has room only for an icon. */
+  readonly font: number | null;
+}
+
+/** A narrower button would be too hard to hit. The verbs of its card remain. */
+const leastWidth = 24;
+
+/** Where "Restart" stands on a dead card, clear of its name and of the word "dead". Null if it has no room. */
+export function restartBox(card: Shape, words: Translate): RestartBox | null {
+  const { box, row, sizes, place, face } = card;
+  const [dial, { bottom }] = [dialOf(card), memoryOf(card)];
+  const font = row.smallestFont ?? sizes.kept;
+  const labelled = textWidth(words('story.verb.restart'), font, true) + font * 0.8;
+  if (face.footer || isUpright(card)) {
+    const y = dial.y + dial.radius + (face.footer ? 2 : 7);
+    const height = Math.min(font * 2, bottom - y - (face.footer ? font * 1.5 : 3));
+    const hasLabel = labelled <= box.width - 6;
+    const width = Math.min(box.width - 6, hasLabel ? labelled + font : height * 1.3);
+    return width < leastWidth ? null : { x: middleOf(box) - width / 2, y, width, height, font: hasLabel ? font : null };
+  }
+  const { left, room } = wordsRoomOf(card);
+  const texts = [face.title ?? [], (place.kept === null && face.era) || []].flat();
+  const wordFont = Math.min(sizes.words, room / 4.3);
+  const free = room - 3 - Math.max(0, ...texts.map((text) => textWidth(words(text), wordFont, true)));
+  const at = (width: number, y: number, height: number): Rectangle => ({ x: left + room - width, y, width, height });
+  if (labelled <= free) return { ...at(Math.min(free, labelled + font / 2), dial.y - font, font * 2), font };
+  const below = dial.y + wordFont / 2;
+  if (texts.length < 2 && labelled <= room && bottom - 4 - below >= font * 1.2)
+    return { ...at(labelled, below, bottom - 4 - below), font };
+  const side = Math.max(leastWidth, Math.min(free, font * 2));
+  return { ...at(side, dial.y - side / 2, side), font: null };
+}
