@@ -58,6 +58,10 @@ test('Network kills the leader of the own cluster, and a bad link says what is w
   await page.getByLabel('number of servers').fill('3');
   await page.keyboard.press('Enter');
   await expect(page.getByRole('rowheader')).toHaveText(['5 servers', '3 servers']);
+  await whenDone(page);
+  const [, slowest] = /took (.*)\.$/.exec(await page.getByRole('heading', { level: 1 }).innerText());
+  await button(page, 'Play the slowest').click();
+  await expect(page).toHaveTitle(new RegExp(`5 servers, run \\d+: ${slowest}`));
   await page.goto('/#experiment=outage&variant=paxos');
   await expect(page.getByRole('dialog').getByRole('alert')).toHaveText('The experiment outage has no variant “paxos”.');
   await page.getByTestId('experiment-costs').click();

@@ -1,4 +1,5 @@
 import type { JSX } from 'react';
+import type { ChartDot } from '../../engine/experiments/chart-data';
 import { chartLimits, variantIn } from '../../engine/experiments/chart-spec';
 import { useWords } from '../../engine/i18n/use-words';
 import { routeFor } from '../../state/page/checking';
@@ -8,19 +9,25 @@ import { Button } from '../../ui/controls';
 import { type ChartActionsProps, OwnRows } from './own-rows';
 
 /** The row of buttons below a chart. */
-export function ChartActions(props: ChartActionsProps): JSX.Element {
-  const { spec, show } = props;
+export function ChartActions({ watch, ...props }: ChartActionsProps & { watch(dot: ChartDot): void }): JSX.Element {
+  const { spec, chart, show } = props;
   const t = useWords();
   const navigate = useNavigate();
   const openDialog = useOpenDialog();
   const isRandom = spec.id === 'random-faults';
   const hasMost = spec.doublings >= chartLimits.doublings;
+  const slowest = chart?.headline && chart.slowest;
   const check = (): void =>
     navigate(routeFor({ protocol: variantIn(spec) ?? '', own: null, goal: null, rule: null }), {
       back: chartRoute(spec),
     });
   return (
     <div className="experiment-actions">
+      {spec.setup !== null && (
+        <Button kind="primary" disabled={!slowest} onClick={() => slowest && watch(slowest)}>
+          {t('experiments.page.slowest')}
+        </Button>
+      )}
       <OwnRows {...props} />
       {isRandom && (
         <button type="button" className="text-link" onClick={check}>

@@ -89,7 +89,7 @@ function Chart({ spec }: { readonly spec: ChartSpec }): JSX.Element {
         )}
         {drawn ? <DotChart chart={drawn.chart} onDot={watch} watched={watched} /> : <div className="experiment-gap" />}
         {state.status !== 'refused' && (
-          <ChartActions key={id} spec={spec} chart={drawn?.chart ?? null} entries={entries} show={show} />
+          <ChartActions key={id} spec={spec} chart={drawn?.chart ?? null} entries={entries} show={show} watch={watch} />
         )}
       </ExperimentFrame>
       {(dialog === 'export' || dialog === 'share') && <ExportChart spec={spec} drawn={drawn} />}

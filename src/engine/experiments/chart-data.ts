@@ -9,6 +9,10 @@ export interface ChartData {
   readonly reason: Sentence | null;
   readonly assumes: Sentence;
   readonly axis: Axis;
+  /** Replaces `axis` while the answer is hidden, if that fits the dots so closely that it would give the answer away. */
+  readonly hiddenAxis?: Axis;
+  /** The run that the headline names as the slowest. */
+  readonly slowest?: ChartDot | undefined;
   /** The heads of the columns with the labels and with the summaries of the lanes. */
   readonly labelsHead: Sentence | null;
   readonly summariesHead: Sentence;

@@ -42,6 +42,19 @@ export function outageAxis(lanes: readonly Lane[], fromMs: number, limitMs: numb
   return { label: say('axis.outage'), scale: 'log', fromMs: first, toMs: limitMs, hasLonger: true };
 }
 
+/** If the slowest run takes more times as long as the fastest, a linear axis would crowd most dots. */
+const widestRatio = 20;
+
+/** A linear axis between the round times next to the dots. Null if they need the logarithmic one. */
+export function fittedAxis(lanes: readonly Lane[]): Axis | null {
+  const times = lanes.flatMap(({ landmarks }) => landmarks.map(({ dot }) => dot.ms ?? Number.POSITIVE_INFINITY));
+  const [fastest, slowest] = [Math.min(...times), Math.max(...times)];
+  if (times.length === 0 || !(slowest < widestRatio * fastest)) return null;
+  const step = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000].find((ms) => 5 * ms >= slowest - fastest) ?? 5000;
+  const [fromMs, toMs] = [step * Math.floor(fastest / step), step * (Math.floor(slowest / step) + 1)];
+  return { label: say('axis.outage'), scale: 'linear', fromMs, toMs, hasLonger: false };
+}
+
 export const toneOf: Readonly<Record<Outcome, Tone>> = {
   tookEffect: 'good',
   dropped: 'neutral',

@@ -7,7 +7,7 @@ import type { Lane } from './chart-data';
 import { type ChartSpec, type Checked, type Fields, refusal, variantIn } from './chart-spec';
 import { commonTiming, type Drawing, type Experiment, type Row, say, type Trial } from './experiment';
 import { heartbeatKeys, ownRuns } from './has-outages';
-import { outageAxis, summariesOf, timedLane } from './lanes';
+import { fittedAxis, outageAxis, summariesOf, timedLane } from './lanes';
 import { isWritable, measureOutage } from './measure-outage';
 import { clusterFrom, resizedSetup } from './own-setup';
 import { type Recording, runFor, runUntil, startRecording, type Waited } from './recording';
@@ -55,9 +55,11 @@ export const outage: Experiment = {
   },
   draw(results, spec) {
     const lanes = results.map((each) => timedLane(each, limitMs));
+    const axis = outageAxis(lanes, spec.setup === null && variantIn(spec) === 'zookeeper' ? 100 : 10, limitMs);
     return {
-      ...(spec.setup === null ? usualWords(lanes, spec) : ownWords(lanes, spec.setup)),
-      axis: outageAxis(lanes, spec.setup === null && variantIn(spec) === 'zookeeper' ? 100 : 10, limitMs),
+      ...(spec.setup === null
+        ? { ...usualWords(lanes, spec), axis }
+        : { ...ownWords(lanes, spec.setup), axis: fittedAxis(lanes) ?? axis, hiddenAxis: axis }),
       labelsHead: null,
       summariesHead: say('median'),
       lanes,
@@ -80,13 +82,15 @@ function usualWords(lanes: readonly Lane[], spec: ChartSpec): Words {
   };
 }
 
-function ownWords([own]: readonly Lane[], setup: Fields): Words {
-  const [median, slowest] = [own?.summary, own?.landmarks.at(-1)?.dot.text];
+function ownWords([own]: readonly Lane[], setup: Fields): Words & Pick<Drawing, 'slowest'> {
+  const dot = own?.landmarks.at(-1)?.dot;
+  const [median, slowest] = [own?.summary, dot?.text];
   const name = say(`name.${String(setup.protocol ?? 'zookeeper').toLowerCase()}`);
   return {
     headline:
       median && slowest ? say('outage.own.headline', { count: own?.dots.length ?? 0 }, { median, slowest }) : null,
     reason: null,
+    slowest: dot,
     assumes: say('outage.own.assumes', {}, { name }),
   };
 }

@@ -88,6 +88,12 @@ it('a hidden chart has its labels and assumptions, and nothing of the answer', (
   expect(markupOf(true)).toMatch(/tickTime a.*Simulated times/);
 });
 
+it('a hidden chart does not show an axis that fits its dots', () => {
+  const fitted = { ...chart, axis: { ...chart.axis, scale: 'linear', fromMs: 240, toMs: 260 }, hiddenAxis: chart.axis };
+  const markupOf = (isHidden) => renderToStaticMarkup(<PrintedChart chart={fitted} isHidden={isHidden} {...laptop} />);
+  expect([false, true].map((isHidden) => markupOf(isHidden).includes('250 ms'))).toEqual([true, false]);
+});
+
 it('each tone has its own shape', () => {
   const shapes = ['plain', 'good', 'neutral', 'blocked', 'broken', 'published'].map((tone) =>
     renderToStaticMarkup(<DotMark tone={tone} x={9} y={9} radius={4} />).replace(/var\(.*?\)| fill-opacity=".*?"/g, ''),

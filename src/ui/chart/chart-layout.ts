@@ -60,6 +60,9 @@ export interface PlacedNote {
 
 const leastText = 13;
 
+export const shownChart = (chart: ChartData, isHidden: boolean): ChartData =>
+  isHidden && chart.hiddenAxis ? { ...chart, axis: chart.hiddenAxis } : chart;
+
 /** The layout with the largest text that fits into the room. */
 export function layOutChart(chart: ChartData, room: Room, t: Translate): ChartLayout {
   let textSize = Math.max(leastText, room.textSize);

@@ -5,7 +5,15 @@ import type { ChartData, ChartDot } from '../../engine/experiments/chart-data';
 import { useWords } from '../../engine/i18n/use-words';
 import { useRoom } from '../layout/use-room';
 import { ChartDrawing } from './chart-drawing';
-import { type ChartLayout, isSameDot, layOutChart, leastHeightOf, nearestDot, type PlacedDot } from './chart-layout';
+import {
+  type ChartLayout,
+  isSameDot,
+  layOutChart,
+  leastHeightOf,
+  nearestDot,
+  type PlacedDot,
+  shownChart,
+} from './chart-layout';
 import { ChartTable } from './chart-table';
 import { Landmarks } from './landmarks';
 import { tickText } from './time-axis';
@@ -25,8 +33,9 @@ interface DotChartProps {
 const pointerReach = 44;
 
 /** The chart of any experiment. It fills its parent, which needs a height or must be a flex column, and has the parent's font size at most. */
-export function DotChart({ chart, onDot, isHidden = false, watched = null }: DotChartProps): JSX.Element {
+export function DotChart({ chart: whole, onDot, isHidden = false, watched = null }: DotChartProps): JSX.Element {
   const t = useWords();
+  const chart = useMemo(() => shownChart(whole, isHidden), [whole, isHidden]);
   const box = useRef<HTMLDivElement>(null);
   const room = useRoom(box);
   const layout = useMemo(() => room && layOutChart(chart, room, t), [chart, room, t]);

@@ -3,7 +3,7 @@ import type { ChartData } from '../../engine/experiments/chart-data';
 import { useWords } from '../../engine/i18n/use-words';
 import type { Room } from '../layout/use-room';
 import { ChartDrawing } from './chart-drawing';
-import { layOutChart } from './chart-layout';
+import { layOutChart, shownChart } from './chart-layout';
 import { tickText } from './time-axis';
 
 interface PrintedChartProps extends Room {
@@ -12,8 +12,9 @@ interface PrintedChartProps extends Room {
 }
 
 /** The chart as a still SVG, for files and handouts. It needs no browser, so it draws the ticks of D3's axis itself. */
-export function PrintedChart({ chart, isHidden = false, ...room }: PrintedChartProps): JSX.Element {
+export function PrintedChart({ chart: whole, isHidden = false, ...room }: PrintedChartProps): JSX.Element {
   const t = useWords();
+  const chart = shownChart(whole, isHidden);
   const layout = layOutChart(chart, room, t);
   const { width, height, top, bottom, axis } = layout;
   return (
