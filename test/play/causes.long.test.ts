@@ -152,7 +152,7 @@ describe('the cause of a vote', () => {
   });
 
   it.each([
-    ['laptop', 1440, 'S3|LOOKING|votes|S3|S4| zxid 1.1|same log, and|S4|&gt;|S3'],
+    ['laptop', 1440, 'S3|LOOKING|votes|S4| zxid 1.1|same log, and|S4|&gt;|S3'],
     ['projector', 1280, 'by id,|S4|&gt;|S3'],
     ['phone', 390, 'S3|S4| 1.1|S4|&gt;|S3'],
   ])('is a line of its card, below the vote, on a %s', (kind, width, expected) => {

@@ -47,17 +47,17 @@ function BesideName(props: CardProps): JSX.Element {
   const fitting = (lines: readonly Parts[]): Line | null =>
     firstFitting(
       lines.flatMap((parts) => withDetail(parts, words)),
-      before,
+      cause ? null : before,
       room,
       hasDetail ? readable : size,
       words,
     );
   const vote = hasVoteRow ? fitting(all.filter((parts) => parts.some(isToken))) : null;
   // A line of words leaves the marks to the title. If that has no room for them, they matter more than those words.
-  const short = { ...bold, mark: size.mark * 0.85, smallestFont: bold.font * 0.75 };
+  const short = { ...bold, mark: size.mark * 0.85, smallestFont: bold.font * (cause ? 0.85 : 0.75) };
   const marked =
     (hasNews ? firstFitting([[...role, ...marks.map(asShortMark)]], null, room, short, words) : null) ??
-    firstFitting([[...role, ...marks]], null, room, bold, words);
+    (cause ? null : firstFitting([[...role, ...marks]], null, room, bold, words));
   const line =
     cause ??
     fitting(

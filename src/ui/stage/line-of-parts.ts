@@ -37,7 +37,8 @@ interface LineSizes {
   /** Words that must shrink below this size keep its height, and only get narrower. */
   readonly condensedBelow?: number;
 }
-type Part = Sentence | Token;
+/** Light words stay light in a bold line. */
+type Part = (Sentence & { readonly isLight?: boolean }) | Token;
 
 /** Words shrink to these shares of their size, but never below `smallestFont`. */
 const scales = [1, 0.93, 0.86, 0.8, 0.74, 0.68, 0.62];
@@ -84,9 +85,9 @@ function lay(parts: readonly Part[], was: string | null, sizes: LineSizes, words
   const gap = sizes.font * (sizes.gap ?? 0.32);
   const pieces: Piece[] = [];
   let end = 0;
-  const write = (text: string, isOver: boolean): void => {
-    pieces.push({ type: 'words', x: end, text, isOver });
-    end += textWidth(text, sizes.font, sizes.isBold) + gap;
+  const write = (text: string, isOver: boolean, isLight = false): void => {
+    pieces.push({ type: 'words', x: end, text, isOver, isLight });
+    end += textWidth(text, sizes.font, sizes.isBold && !isLight) + gap;
   };
   for (const part of parts)
     if (isToken(part)) {
@@ -94,6 +95,6 @@ function lay(parts: readonly Part[], was: string | null, sizes: LineSizes, words
       const width = markWidth(part, sizes.mark);
       pieces.push({ type: 'mark', x: end + width / 2, token: part });
       end += width + gap;
-    } else write(words(part.id, part.values), false);
+    } else write(words(part.id, part.values), false, part.isLight);
   return { ...sizes, pieces, width: Math.max(0, end - gap) };
 }

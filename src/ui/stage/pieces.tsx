@@ -76,7 +76,8 @@ export const Pieces = ({
           }
           textDecoration={piece.isOver ? 'line-through' : undefined}
           {...{ x: (x + piece.x).toFixed(1), y: (y + font * 0.34).toFixed(1), fontSize: Number(font.toFixed(1)) }}
-          {...(font < condensedBelow && condensed(condensedBelow, textWidth(piece.text, font, isBold)))}
+          {...(font < condensedBelow &&
+            condensed(condensedBelow, textWidth(piece.text, font, isBold && !piece.isLight)))}
         >
           {piece.text}
         </text>

@@ -96,11 +96,10 @@ function lineIn(
   words: Translate,
 ): Line | null {
   const sentences = parts.map((part) =>
-    typeof part === 'string' ? { id: 'story.plain', values: { text: cutTo(part, longest.value, 1) } } : part,
+    typeof part === 'string'
+      ? { id: 'story.plain', values: { text: cutTo(part, longest.value, 1) } }
+      : { ...part, isLight: true },
   );
-  const sizes = { font, mark: 0, isBold: true, gap: 0.2, smallestFont: least * share, condensedBelow: least };
-  const line = firstFitting([sentences], null, room, sizes, words);
-  return (
-    line && { ...line, pieces: line.pieces.map((piece, i) => ({ ...piece, isLight: typeof parts[i] !== 'string' })) }
-  );
+  const sizes = { font, mark: 0, isBold: true, gap: 0.24, smallestFont: least * share, condensedBelow: least };
+  return firstFitting([sentences], null, room, sizes, words);
 }

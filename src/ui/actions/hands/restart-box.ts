@@ -5,8 +5,9 @@ import type { Rectangle } from '../../stage/place-cause';
 import { middleOf } from '../../stage/row';
 
 export interface RestartBox extends Rectangle {
-  /** The size of its label. Null if it has room only for an icon. */
-  readonly font: number | null;
+  readonly font: number;
+  /** Otherwise it has room only for an icon. */
+  readonly hasLabel: boolean;
 }
 
 /** A narrower button would be too hard to hit. The verbs of its card remain. */
@@ -23,17 +24,13 @@ export function restartBox(card: Shape, words: Translate): RestartBox | null {
     const height = Math.min(font * 2, bottom - y - (face.footer ? font * 1.5 : 3));
     const hasLabel = labelled <= box.width - 6;
     const width = Math.min(box.width - 6, hasLabel ? labelled + font : height * 1.3);
-    return width < leastWidth ? null : { x: middleOf(box) - width / 2, y, width, height, font: hasLabel ? font : null };
+    return width < leastWidth ? null : { x: middleOf(box) - width / 2, y, width, height, font, hasLabel };
   }
   const { left, room } = wordsRoomOf(card);
   const texts = [face.title ?? [], (place.kept === null && face.era) || []].flat();
   const wordFont = Math.min(sizes.words, room / 4.3);
   const free = room - 3 - Math.max(0, ...texts.map((text) => textWidth(words(text), wordFont, true)));
-  const at = (width: number, y: number, height: number): Rectangle => ({ x: left + room - width, y, width, height });
-  if (labelled <= free) return { ...at(Math.min(free, labelled + font / 2), dial.y - font, font * 2), font };
-  const below = dial.y + wordFont / 2;
-  if (texts.length < 2 && labelled <= room && bottom - 4 - below >= font * 1.2)
-    return { ...at(labelled, below, bottom - 4 - below), font };
-  const side = Math.max(leastWidth, Math.min(free, font * 2));
-  return { ...at(side, dial.y - side / 2, side), font: null };
+  const hasLabel = labelled <= free;
+  const width = Math.max(leastWidth, Math.min(free, hasLabel ? labelled + font / 2 : font * 2));
+  return { x: left + room - width, y: dial.y - font, width, height: font * 2, font, hasLabel };
 }

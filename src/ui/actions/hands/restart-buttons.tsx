@@ -29,7 +29,7 @@ export function RestartButtons({ world, row, places, sizes, story, trace }: Stag
         const at = shownLife(place) === 'down' ? restartBox({ box, row, sizes, place, face }, t) : null;
         if (at === null) return null;
         const name = t('hands.restart', { name: nameIn(world, box.id) });
-        const style = { '--x': at.x, '--y': at.y, '--w': at.width, '--h': at.height, '--font': at.font ?? 0 };
+        const style = { '--x': at.x, '--y': at.y, '--w': at.width, '--h': at.height, '--font': at.font };
         return (
           <Button
             key={box.id}
@@ -37,15 +37,15 @@ export function RestartButtons({ world, row, places, sizes, story, trace }: Stag
             className="restart"
             style={style as CSSProperties}
             aria-label={name}
-            title={at.font === null ? name : undefined}
+            title={at.hasLabel ? undefined : name}
             onClick={() => restart(box.id)}
           >
-            {at.font === null ? (
+            {at.hasLabel ? (
+              t('story.verb.restart')
+            ) : (
               <svg viewBox="0 0 24 24" aria-hidden="true">
                 <path d={roundArrow} />
               </svg>
-            ) : (
-              t('story.verb.restart')
             )}
           </Button>
         );

@@ -35,7 +35,7 @@ export function refusedVote(refusal: Event, facts: Facts): Claim | null {
   return claimOf('refuses', actor, values, {
     ...{ because: say(`because.refuses.${kind}`, values), about: about(actor, Number(facts.from) as ProcessId) },
     contest,
-    cause: contestCause(actor, contest, [say('cause.newerLog'), say('cause.sameTerm')]),
+    cause: contestCause(actor, contest, [say('cause.newerLog'), say('cause.sameTerm')], say('cause.log')),
     entries: [
       entryOn(actor, lastPosition(stableOf(processOf(world, actor) as Server).log)),
       entryOn(Number(facts.from) as ProcessId, { index: Number(facts.index), term: Number(facts.term) }),
