@@ -18,7 +18,7 @@ export function restartBox(card: Shape, words: Translate): RestartBox | null {
   const { box, row, sizes, place, face } = card;
   const [dial, { bottom }] = [dialOf(card), memoryOf(card)];
   const font = row.smallestFont ?? sizes.kept;
-  const labelled = textWidth(words('story.verb.restart'), font, true) + font * 0.8;
+  const labelled = textWidth(words('story.verb.restart'), font, true) + font * 0.6;
   if (face.footer || isUpright(card)) {
     const y = dial.y + dial.radius + (face.footer ? 2 : 7);
     const height = Math.min(font * 2, bottom - y - (face.footer ? font * 1.5 : 3));
