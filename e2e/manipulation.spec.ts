@@ -141,7 +141,7 @@ test('a heartbeat of the living cluster waits while its fields are read, and can
   await expect(claim(page)).toContainText('Your turn', { timeout: 20_000 });
   // A locator would wait for the message to stand still.
   await page.waitForFunction(() => {
-    const button = document.querySelector<HTMLElement>('.sky-current[title^="AppendEntries, term"]');
+    const button = document.querySelector<HTMLElement>('.sky-current[aria-label^="AppendEntries, term"]');
     button?.click();
     return button !== null;
   });

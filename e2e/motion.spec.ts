@@ -62,14 +62,14 @@ test('a step back, a seek and reduced motion show the final state at once', asyn
   await expect(inMotion).toHaveCount(0);
 });
 
-test('a small vote is an element that moves between two steps', async ({ page }) => {
+test('the dot of a vote is an element that moves between two steps', async ({ page }) => {
   await openStopped(page);
   await page.getByTestId('act-kill').click();
   await playUntil(page, '.sky-crowd .token-vote');
   await expect(page.locator('canvas')).toHaveCount(0);
   const look = async () => ({
     step: await stage(page).getAttribute('data-step'),
-    place: await page.locator('.sky-crowd > g').first().getAttribute('transform'),
+    place: await page.locator('.sky-dot').first().getAttribute('transform'),
   });
   const looks = [];
   for (let i = 0; i < 8; i++) {

@@ -33,6 +33,7 @@ export function MarksKey({ tally, terms, view }: MarksKeyProps): JSX.Element {
   ];
   const sentences = [
     'story.key.card',
+    'story.key.dots',
     ...terms.filter((term) => term.isMomentary || term.wordsId === undefined),
     ...ringsIn(world, story).map((ring) => ring?.meaning),
     tally && 'story.dashed',

@@ -23,7 +23,7 @@ import { stageParts } from '../layout/parts';
 import { Cuts } from '../stage/cuts';
 import { flightsIn } from '../stage/flights';
 import { heldIn } from '../stage/held';
-import { LabelledWays, Messages, SmallMessages, Tails } from '../stage/messages';
+import { BallotWays, Dots, Messages, Tails } from '../stage/messages';
 import { usePlacedCause } from '../stage/place-cause';
 import { placesIn } from '../stage/places-in';
 import { shownTally } from '../stage/places-of';
@@ -32,7 +32,7 @@ import { sizes as allSizes, type Sizes } from '../stage/sizes';
 import { StillCards } from '../stage/still-cards';
 import { usePointed } from '../stage/use-pointed';
 import { useRow } from '../stage/use-row';
-import { crowdLookOf, useSky } from '../stage/use-sky';
+import { useSky } from '../stage/use-sky';
 import { Wires } from '../stage/wires';
 
 export interface PrintedStageProps {
@@ -54,6 +54,8 @@ export interface PrintedStageProps {
   readonly cardSizes?: Sizes | undefined;
   /** The process whose disk has an outline. */
   readonly markedDisk?: number | undefined;
+  /** The instant of which a text beside the picture speaks. The messages in flight there get their labels first. */
+  readonly restsAt?: number | undefined;
 }
 
 /** A projector has the largest letters. */
@@ -84,15 +86,28 @@ export function PrintedStage({
   measures = projector,
   cardSizes,
   markedDisk,
+  restsAt,
 }: PrintedStageProps): JSX.Element {
   const { story, portrait } = entry;
   const sizes = allSizes[measures.kind];
   const step = stepAt(trace, now);
   const world = worldOf(trace, step);
   const places = placesIn(world, story, measures);
-  const { row, seats } = useRow(world, places, run.telling.lanes, measures);
+  const { row } = useRow(world, places, run.telling.lanes, measures);
   const { banner, top: skyTop, below } = useBannerInSky({ portrait, setup: trace.setup }, measures, row.top);
-  const sky = useSky({ world, run, row, seats, places, entry, chosen: -1, measures: below, size: sizes.message });
+  const end = trace.head.world;
+  const sky = useSky({
+    world,
+    run,
+    row,
+    places,
+    entry,
+    chosen: -1,
+    measures: below,
+    end,
+    restsAt,
+    size: sizes.message,
+  });
   const { large: all, crowd, heartbeats, losses } = flightsIn(sky, now);
   const scene = headline ?? at(run.telling.scenes, sceneAt(run, step));
   const cause = usePlacedCause(scene?.claim.cause, {
@@ -152,10 +167,10 @@ export function PrintedStage({
       )}
       <RulesOffBanner banner={banner} top={hasClaim ? skyTop : top} />
       <Wires {...sky} />
-      <LabelledWays crowd={crowd} />
+      <BallotWays crowd={crowd} row={row} />
       <Tails large={large} crowd={crowd} heartbeats={heartbeats} now={now} />
-      <SmallMessages flights={crowd} look={crowdLookOf(crowd, row, sizes)} now={now} isStill />
-      <Messages large={large} heartbeats={heartbeats} now={now} isStill size={sizes.message} />
+      <Dots flights={crowd} size={sizes.message} now={now} />
+      <Messages large={large} heartbeats={heartbeats} now={now} size={sizes.message} />
       <Queues slots={slots} />
       <Cuts {...{ held, losses, sky }} />
       <StillCards

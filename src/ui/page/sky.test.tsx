@@ -113,7 +113,7 @@ describe('a burst of 21 writes', () => {
 
   it('has an element for each proposal among nine servers', () => {
     const markup = stageOf(9);
-    expect(markup.match(/class="sky-marks"/g)).toHaveLength(21 * 8);
+    expect(markup.match(/data-type="PROPOSAL"/g)).toHaveLength(21 * 8);
     expect(markup).not.toContain('<canvas');
   });
 

@@ -1,7 +1,6 @@
 import { type JSX, useEffect, useRef, useState } from 'react';
 import { positionOf } from '../../engine/kernel/world';
 import { currentTrace } from '../../engine/runs/selectors';
-import type { Flight } from '../../engine/story/telling';
 import { stagePosition } from '../../state/player/position';
 import { shownCause } from '../../state/player/story/shown-cause';
 import { useCluster, usePlayer, usePlayerStore } from '../../state/player/use-player';
@@ -11,7 +10,7 @@ import { VerbBar } from '../actions/menu/verb-bar';
 import { late } from '../late/late';
 import { useStoryMeasures, useToldRun } from '../layout/use-story';
 import { Cards } from '../stage/cards';
-import type { Flight as ShownFlight } from '../stage/flights';
+import type { Flight } from '../stage/flights';
 import { usePlacedCause } from '../stage/place-cause';
 import { placesIn } from '../stage/places-in';
 import { middleOf } from '../stage/row';
@@ -35,8 +34,8 @@ export interface StageProps {
   readonly isNumbered?: boolean;
   /** The process whose disk has an outline. */
   readonly markedDisk?: number | undefined;
-  /** Messages that are still in flight where the run ends. A telling has only those that have arrived. */
-  readonly inFlight?: readonly Flight[] | undefined;
+  /** The instant of which a text beside the stage speaks. The messages in flight there get their labels first. */
+  readonly restsAt?: number | undefined;
   /** The names of settings that this run lacks. The banner shows them, unless a rule is off. */
   readonly settingsOff?: string;
   /** Whether there is room above the cards for messages and the banner. */
@@ -47,7 +46,7 @@ export interface StageProps {
 export function StoryStage({
   isNumbered = false,
   markedDisk,
-  inFlight,
+  restsAt,
   settingsOff = '',
   hasSky = true,
 }: StageProps): JSX.Element {
@@ -60,12 +59,12 @@ export function StoryStage({
   useForgetAct();
   const sizes = sizesOf(measures);
   const places = placesIn(world, story, measures);
-  const { row, seats } = useRow(world, places, run.telling.lanes, measures);
+  const { row } = useRow(world, places, run.telling.lanes, measures);
   const rulesOff = useBannerInSky({ ...usePlayedRules(), settingsOff }, measures, row.top);
   const trace = currentTrace(stagePosition(player.getState()));
   const stage = { world, row, places, sizes, story, trace, measures };
   const cause = usePlacedCause(usePlayer(shownCause), stage);
-  const flights = useRef<readonly ShownFlight[]>(null);
+  const flights = useRef<readonly Flight[]>(null);
   // A picture that is rendered to text needs no hands.
   const [isLive, setLive] = useState(false);
   useEffect(() => setLive(true), []);
@@ -77,10 +76,10 @@ export function StoryStage({
       {hasSky && <RulesOffLayer {...rulesOff} />}
       {hasSky && (
         <Sky
-          {...{ world, run, row, seats, places, sizes }}
+          {...{ world, run, row, places, sizes }}
           flightsRef={flights}
           chosen={position}
-          inFlight={inFlight}
+          restsAt={restsAt}
           measures={rulesOff.below}
         />
       )}

@@ -1,5 +1,5 @@
 import { select } from 'd3-selection';
-import { type Flight, hasName, isSwarm, moveLessThan, placeOf } from './flights';
+import { type Flight, isSwarm, moveLessThan, placeOf } from './flights';
 import { jointOf, laidOf, tipOf } from './tail-path';
 import type { MoveFlights } from './use-flight';
 import { translateTo } from './ways';
@@ -9,10 +9,8 @@ import { translateTo } from './ways';
  * binds a flight to each. In every frame, `useFlight` calls the returned function with the playhead.
  */
 export function attachFlights(group: SVGGElement, tailGroup: SVGGElement): MoveFlights {
-  const all = (selector: string) => select(group).selectAll<SVGGElement, Flight>(selector);
-  const messages = all('.sky-crowd > g, .sky-messages > g, .sky-heartbeat');
-  const sinking = messages.filter(({ size }) => size !== 'small');
-  const [marks, pills] = [all('.sky-marks'), all('.sky-pill')];
+  const messages = select(group).selectAll<SVGGElement, Flight>('.sky-crowd > *, .sky-messages > g, .sky-heartbeat');
+  const sinking = messages.filter(({ look }) => look !== 'dot');
   const tails = select(tailGroup).selectAll<SVGGElement, Flight>('.sky-tail');
   const [laid, tips] = [tails.select('.sky-laid'), tails.select('.sky-tip')];
   const flights = [...new Set([...messages.data(), ...tails.data()])];
@@ -22,14 +20,11 @@ export function attachFlights(group: SVGGElement, tailGroup: SVGGElement): MoveF
     if (isMoving && wasMoving && moveLessThan(leastMove(flights), flights, moved, now)) return;
     messages.attr('transform', (flight) => translateTo(placeOf(flight, now)));
     sinking.attr('visibility', (flight) => visibilityOf(flight, now, isMoving));
-    const changes = (read: (flight: Flight, now: number) => unknown) => (flight: Flight) =>
-      Number.isNaN(moved) || read(flight, now) !== read(flight, moved);
-    // A message shows its name only where that has room.
-    marks.filter(changes(hasName)).attr('display', (flight) => displayIf(!hasName(flight, now)));
-    pills.filter(changes(hasName)).attr('display', (flight) => displayIf(hasName(flight, now)));
     tails.attr('visibility', (flight) => (now > flight.at ? 'hidden' : visibilityOf(flight, now, isMoving)));
     tips.attr('d', (flight) => tipOf(flight, now));
-    laid.filter(changes(jointOf)).attr('d', (flight) => laidOf(flight, now));
+    laid
+      .filter((flight) => Number.isNaN(moved) || jointOf(flight, now) !== jointOf(flight, moved))
+      .attr('d', (flight) => laidOf(flight, now));
     [moved, wasMoving] = [now, isMoving];
   };
 }
@@ -38,7 +33,5 @@ export function attachFlights(group: SVGGElement, tailGroup: SVGGElement): MoveF
 const leastMove = (flights: readonly Flight[]): number => (isSwarm(flights) ? 1 : 0.3);
 
 /** A message sinks behind its card only while time moves. If time stands still, half of it would be hidden. */
-const visibilityOf = ({ sunkAt, at }: Flight, now: number, isMoving: boolean): string | null =>
-  now < sunkAt && (isMoving || now <= at) ? null : 'hidden';
-
-export const displayIf = (isShown: boolean): string => (isShown ? 'inline' : 'none');
+export const visibilityOf = ({ hiddenAt, at }: Flight, now: number, isMoving: boolean): string | null =>
+  now < hiddenAt && (isMoving || now <= at) ? null : 'hidden';

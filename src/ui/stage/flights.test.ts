@@ -1,8 +1,6 @@
 import { expect, it } from 'vitest';
-import { crowdLabel } from './crowd';
 import { evenClock, runClock } from './flight-clock';
 import { type Flight, moveLessThan, placeOf, withTails } from './flights';
-import { sizes } from './sizes';
 
 it('keeps the marks of a message inside the page', () => {
   const flight: Flight = {
@@ -38,11 +36,4 @@ it('gives a stream of small messages one tail for each way, and a small vote non
     crowd: [...stream, { id: 60, way: {}, tokens: [{ detail: {} }] }],
   });
   expect(tails.map(({ id }) => id).sort()).toEqual([0, 1, 2]);
-});
-
-it('leaves out long labels of small messages on a phone, so that a broadcast does not cover itself', () => {
-  const labelsOn = (kind: 'phone' | 'laptop') =>
-    ['CanCommit?', '1.2'].map((label) => crowdLabel({ form: 'question', label }, sizes[kind].faint));
-  expect(labelsOn('phone')).toEqual(['?', '1.2']);
-  expect(labelsOn('laptop')).toEqual(['CanCommit?', '1.2']);
 });

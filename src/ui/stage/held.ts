@@ -3,9 +3,8 @@ import type { ConnectionId, MessageId } from '../../engine/kernel/ids';
 import { isRunning } from '../../engine/kernel/world';
 import type { AnyWorld } from '../../engine/runs/any-trace';
 import { asShortMark } from '../../engine/story/ballot-text';
-import { type Sky, stopOn } from './flights';
+import { type Area, areTouching, type Sky, stopOn } from './flights';
 import { markWidth } from './mark';
-import { type Area, areTouching } from './texts';
 import type { Way } from './ways';
 
 export interface HeldMessage {

@@ -1,4 +1,4 @@
-import { type JSX, memo, type SVGAttributes } from 'react';
+import { type JSX, memo } from 'react';
 import type { Era, Token } from '../../engine/contract/story';
 import { isVote } from '../../engine/story/ballot-text';
 import { textWidth } from '../../engine/text/text-width';
@@ -10,19 +10,17 @@ type MarkProps = Pick<Token, 'form' | 'label' | 'era' | 'colour' | 'final'> & {
   readonly width?: number;
   /** A message that does not reach its receiver. */
   readonly isMissing?: boolean;
-  /** Of its plate. Its text stays strong, because a faint tick on a faint plate would leave a grey dot. */
-  readonly opacity?: number;
 };
 
 /** Chooses the colours of an epoch. */
 export const eraClass = (era: Era): string => `era-${eraName(era)}`;
 
 const round = (value: number): number => Math.round(value * 10) / 10;
-export const isRound = ({ form, label }: Pick<Token, 'form' | 'label'>): boolean =>
+const isRound = ({ form, label }: Pick<Token, 'form' | 'label'>): boolean =>
   form === 'yes' ||
   form === 'no' ||
   ((form === 'ballot' || form === 'question' || form === 'notice') && label.length < 4);
-export const fontOf = (token: Pick<Token, 'form' | 'label'>, height: number): number =>
+const fontOf = (token: Pick<Token, 'form' | 'label'>, height: number): number =>
   round(height * (isRound(token) ? (token.label.length > 2 ? 0.42 : 0.53) : 0.64));
 
 /** What the cross of a No takes before its label, as a share of the height. */
@@ -46,7 +44,7 @@ export const markWidth = (token: Pick<Token, 'form' | 'label'>, height: number):
       );
 
 const pills: readonly Token['form'][] = ['request', 'notice', 'question', 'ballot'];
-export const cornerRadius = ({ form }: Pick<Token, 'form'>, height: number): number =>
+const cornerRadius = ({ form }: Pick<Token, 'form'>, height: number): number =>
   isVote({ form }) || pills.includes(form) ? height / 2 : Math.min(5, round(height / 4));
 
 /** The class that gives a mark its colours. */
@@ -68,7 +66,7 @@ interface Inscription {
 }
 
 /** What stands on a mark, with the centres of its sign and its text. */
-export function inscriptionOf({ form, label }: Pick<Token, 'form' | 'label'>, height: number): Inscription {
+function inscriptionOf({ form, label }: Pick<Token, 'form' | 'label'>, height: number): Inscription {
   const plain = { sign: null, signX: 0, bold: label, light: '', textX: 0 };
   if (form === 'yes' || form === 'no') return { ...plain, sign: form === 'yes' ? tick : cross, bold: '' };
   if (!isVote({ form }) && form !== 'ballot') return plain;
@@ -81,27 +79,21 @@ export function inscriptionOf({ form, label }: Pick<Token, 'form' | 'label'>, he
 
 /** What a message carries and what it leaves on a card look the same. The centre is at 0, 0. */
 export const Mark = memo(function Mark(props: MarkProps): JSX.Element {
-  const { form, height, isMissing = false, opacity } = props;
+  const { form, height, isMissing = false } = props;
   const width = props.width ?? markWidth(props, height);
   const look = isMissing ? 'token-missing' : lookClass(props);
   const { sign, signX, bold, light, textX } = inscriptionOf(props, height);
   const plate = { width, height, rx: cornerRadius(props, height) };
-  const shape = (
-    attributes: Pick<SVGAttributes<SVGElement>, 'className' | 'fillOpacity' | 'strokeOpacity'>,
-  ): JSX.Element =>
-    isRound(props) ? (
-      <circle {...attributes} r={height / 2} />
-    ) : (
-      <rect {...attributes} {...plate} x={round(-width / 2)} y={-height / 2} />
-    );
   const font = fontOf(props, height);
   return (
     <g className={`${look} ${eraClass(paintOf(props))}`}>
       {form === 'snapshot' && <rect className="token-behind" {...plate} x={8 - width / 2} y={-8 - height / 2} />}
       {form === 'snapshot' && <rect className="token-behind" {...plate} x={4 - width / 2} y={-4 - height / 2} />}
-      {/* No wire or tail may shine through a faint plate. */}
-      {opacity !== undefined && shape({ className: 'stage-ground' })}
-      {shape({ className: 'token-plate', fillOpacity: opacity, strokeOpacity: opacity })}
+      {isRound(props) ? (
+        <circle className="token-plate" r={height / 2} />
+      ) : (
+        <rect className="token-plate" {...plate} x={round(-width / 2)} y={-height / 2} />
+      )}
       {sign !== null && (
         <path className="token-sign" d={sign} transform={`translate(${signX} 0) scale(${round(height / 26)})`} />
       )}

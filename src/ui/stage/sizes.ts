@@ -1,5 +1,4 @@
 import type { Kind, Measures } from '../layout/measures';
-import type { CrowdLook } from './crowd';
 
 /** The sizes of text and marks, in design units. */
 export interface Sizes {
@@ -11,27 +10,18 @@ export interface Sizes {
   readonly ballot: number;
   /** A message in the sky. */
   readonly message: number;
-  /** Messages without text, and messages in a large group. */
-  readonly faint: CrowdLook;
-  readonly shape: CrowdLook;
   /** Between the edge of a card and its text. */
   readonly pad: number;
 }
 
-const crowdLooks = (height: number, mostLetters = 99): Pick<Sizes, 'faint' | 'shape'> => ({
-  faint: { height, labelHeight: height + 3, mostLetters },
-  shape: { height: 14, labelHeight: height + 3, mostLetters: 0 },
-});
-
 export const sizes: Readonly<Record<Kind, Sizes>> = {
-  projector: { name: 32, words: 26, kept: 24, cell: 36, ballot: 36, message: 30, ...crowdLooks(20), pad: 14 },
-  laptop: { name: 28, words: 21, kept: 18, cell: 32, ballot: 31, message: 28, ...crowdLooks(19), pad: 14 },
-  compact: { name: 22, words: 17, kept: 17, cell: 27, ballot: 25, message: 24, ...crowdLooks(17), pad: 10 },
-  phone: { name: 22, words: 16, kept: 15, cell: 28, ballot: 32, message: 21, ...crowdLooks(14, 4), pad: 7 },
+  projector: { name: 32, words: 26, kept: 24, cell: 36, ballot: 36, message: 30, pad: 14 },
+  laptop: { name: 28, words: 21, kept: 18, cell: 32, ballot: 31, message: 28, pad: 14 },
+  compact: { name: 22, words: 17, kept: 17, cell: 27, ballot: 25, message: 24, pad: 10 },
+  phone: { name: 22, words: 16, kept: 15, cell: 28, ballot: 32, message: 21, pad: 7 },
 };
 
-/** A message is large enough for legible letters, or has none. */
-const withoutLetters: CrowdLook = { height: 14, labelHeight: 19, mostLetters: 0 };
-const handheld: Sizes = { ...sizes.phone, message: 23, faint: withoutLetters, shape: withoutLetters };
+/** A message is large enough for legible letters. */
+const handheld: Sizes = { ...sizes.phone, message: 23 };
 
 export const sizesOf = ({ kind, isHandheld }: Measures): Sizes => (isHandheld ? handheld : sizes[kind]);

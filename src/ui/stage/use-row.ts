@@ -13,7 +13,7 @@ export function useRow(
   places: readonly Place[],
   lanes: readonly Lane[],
   measures: Measures,
-): { readonly row: Row; readonly seats: readonly Seat[] } {
+): { readonly row: Row } {
   // Messages would fly through the line at a cut that stops only one direction.
   const sides = sidesOf(world, 1);
   const present = places.map(({ group, kept }, i): Seat => {
@@ -24,7 +24,7 @@ export function useRow(
   const seats = useMemo((): readonly Seat[] => JSON.parse(key), [key]);
   const isFull = useMemo(() => lanes.some(needsTwoLines), [lanes]);
   const row = useMemo(() => rowOf(seats, measures, isFull), [seats, measures, isFull]);
-  return { row, seats };
+  return { row };
 }
 
 /** Whether the disk of a card ever holds much besides a log or a mark. All cards have the same height for the whole run. */

@@ -64,7 +64,7 @@ function Question({ entry, prompt, reason, how, answer, isHomework = false }: As
   // A question begins in the middle of a run, so it repeats what the story explains first.
   const terms = at(useToldRun().telling.scenes, 0)?.claim.terms.slice(0, 2) ?? [];
   const aside = flying || terms.map((term) => t(term)).join('\u2003');
-  // The stage draws a message faintly until it knows that it arrives. A single one is what the question is about.
+  // A single message in flight is what the question is about.
   const [only, other] = prompt.by === undefined && prompt.input !== 'process' ? flightsIn(entry, prompt.past) : [];
   const flight = other === undefined && isLast ? only : undefined;
   const isTapped = prompt.input === 'process';

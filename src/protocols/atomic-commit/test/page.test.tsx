@@ -21,7 +21,6 @@ import { markupIn } from '../../../ui/page/page-fixture';
 import { PrintedStage } from '../../../ui/page/printed-stage';
 import { flightsIn } from '../../../ui/stage/flights';
 import { rowOf } from '../../../ui/stage/row';
-import { small } from '../../../ui/stage/texts';
 import { twoPhaseForm } from '../explain/dialect/form';
 import { commitRegistry } from '../panels/commit-fixture';
 
@@ -76,10 +75,8 @@ describe('the page with two-phase commit', () => {
     for (const { at } of aborts) {
       const svg = renderToStaticMarkup(<PrintedStage {...part} now={instant(at - 1)} />);
       const cut = Number(/class="sky-cut" d="M([\d.]+)/.exec(svg)?.[1]);
-      const messages = (/class="sky-crowd">.*?class="sky-(?:heartbeat|messages)/.exec(svg)?.[0] ?? '').split(
-        'class="sky-marks" transform="translate(',
-      );
-      const places = messages.filter((message) => message.includes('>abort<')).map(Number.parseFloat);
+      const messages = svg.matchAll(/transform="translate\(([\d.]+)[^>]*data-type="ROLLBACK"/g);
+      const places = [...messages].map(([, x]) => Number(x));
       expect(places.length).toBeGreaterThan(0);
       expect(Math.max(...places)).toBeLessThan(cut);
       expect(/class="time-cross"[^>]* d="([^"]*)/.exec(svg)?.[1]?.match(/M/g)).toHaveLength(places.length);
@@ -129,9 +126,9 @@ describe('the page with two-phase commit', () => {
       row: rowOf([], laptop, false),
       measures: laptop,
     };
-    const sky = { ...parts, size: 28, wayOf: () => way, textOf: () => small };
+    const sky = { ...parts, size: 28, wayOf: () => way, labelOf: () => undefined };
     const hand = markupIn(page, <SkyHand flights={flightsIn(sky, world.now).crowd} losses={[]} sky={sky} />);
-    expect(hand).toContain('title="DECISION-REQUEST “tell me the outcome” from P1 to C"');
+    expect(hand).toContain('aria-label="DECISION-REQUEST “tell me the outcome” from P1 to C"');
   });
 
   it('has no column for acknowledgements in the table of a log', () => {

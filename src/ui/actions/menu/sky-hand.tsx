@@ -1,4 +1,13 @@
-import { type CSSProperties, type JSX, type KeyboardEvent, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import {
+  type CSSProperties,
+  type JSX,
+  type KeyboardEvent,
+  use,
+  useEffect,
+  useLayoutEffect,
+  useRef,
+  useState,
+} from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import type { MessageId } from '../../../engine/kernel/ids';
 import { findInFlight } from '../../../engine/kernel/intervene';
@@ -16,6 +25,7 @@ import { Cuts, signIn } from '../../stage/cuts';
 import type { Flight, Sky } from '../../stage/flights';
 import { heldIn } from '../../stage/held';
 import { Mark } from '../../stage/mark';
+import { IsAsking } from '../../stage/ring';
 import { shownInstant } from '../../stage/use-flight';
 import type { Point } from '../../stage/ways';
 import type { AnyAct } from './menu-items';
@@ -44,6 +54,9 @@ const placeIn = (state: PlayerState, target: Target | undefined): Point =>
 export function SkyHand({ flights, sky, losses }: SkyHandProps): JSX.Element {
   const { row, world, measures, size } = sky;
   const held = heldIn(sky);
+  // An open question takes no acts, so its messages only show their names.
+  const isAsking = use(IsAsking);
+  const mode = isAsking ? ' names-only' : '';
   const t = useWords();
   const player = usePlayerStore();
   const { offer, perform } = useDeeds();
@@ -68,8 +81,9 @@ export function SkyHand({ flights, sky, losses }: SkyHandProps): JSX.Element {
   };
   const open = (): void => {
     if (target === undefined || button.current === null) return;
-    player.getState().select({ type: 'message', id: target.id });
     button.current.focus();
+    if (isAsking) return;
+    player.getState().select({ type: 'message', id: target.id });
     setMenu(button.current);
   };
   const close = (): void => {
@@ -78,6 +92,7 @@ export function SkyHand({ flights, sky, losses }: SkyHandProps): JSX.Element {
   };
   const { pulling, handlers } = usePull({
     width: measures.width,
+    canDrag: !isAsking,
     find: (at) => nearest(targets, at, shownInstant(player.getState(), prefersCalm()), size),
     point: ({ id }) => menu === null && setCurrent(id),
     finish: ({ pull, target: { id: message } }) => pull !== null && act({ ...pull, message }),
@@ -88,13 +103,12 @@ export function SkyHand({ flights, sky, losses }: SkyHandProps): JSX.Element {
       const { x, y } = placeIn(state, target);
       button.current?.style.setProperty('--x', x.toFixed(0));
       button.current?.style.setProperty('--y', y.toFixed(0));
-      // The outline goes around the whole label.
-      const length = target ? targetWidth(target, shownInstant(state, prefersCalm()), size) : size;
-      button.current?.style.setProperty('--length', Math.max(size, length).toFixed(0));
     };
     follow(player.getState());
     return player.subscribe(follow);
   });
+  // The outline goes around the whole label.
+  const length = Math.max(size, target ? targetWidth(target, size) : 0);
   const goOn = (event: KeyboardEvent): void => {
     const by = event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0;
     if (by === 0 || target === undefined) return;
@@ -109,15 +123,17 @@ export function SkyHand({ flights, sky, losses }: SkyHandProps): JSX.Element {
         <Cuts {...{ held, losses, sky }} />
       </svg>
       <div className="sky-hand" {...handlers}>
-        <div className="sky-ground" style={groundIn(measures)} />
+        <div className={`sky-ground${mode}`} style={groundIn(measures)} />
         {target !== undefined && (
           <button
             key={target.id}
             ref={button}
             type="button"
-            className="sky-current"
-            style={{ '--size': size } as CSSProperties}
-            {...{ title: name, 'aria-label': name, 'aria-haspopup': 'dialog', 'aria-expanded': menu !== null }}
+            className={`sky-current${mode}`}
+            style={{ '--size': size, '--length': length, '--room': measures.width } as CSSProperties}
+            aria-label={name}
+            aria-haspopup={isAsking ? undefined : 'dialog'}
+            aria-expanded={isAsking ? undefined : menu !== null}
             onKeyDown={goOn}
             data-testid="sky-message"
           />

@@ -1,6 +1,6 @@
 import type { Token } from '../../../engine/contract/story';
 import type { MessageId } from '../../../engine/kernel/ids';
-import { areaOf, type Flight, placeOf } from '../../stage/flights';
+import { type Flight, placeOf } from '../../stage/flights';
 import type { HeldMessage } from '../../stage/held';
 import { markWidth } from '../../stage/mark';
 import type { Point, Way } from '../../stage/ways';
@@ -14,7 +14,7 @@ export interface Target {
   readonly direction: number;
   placeAt(now: number): Point;
   /** Its width, if that can differ from the width of its mark. */
-  widthAt?(now: number, height: number): number;
+  readonly width?: number;
 }
 
 const directionOf = (way: Way): number => Math.sign(way.at(1).x - way.at(0).x);
@@ -24,12 +24,11 @@ export function targetsOf(flights: readonly Flight[], held: readonly HeldMessage
   const flying = flights
     .filter(({ at }) => at > now)
     .flatMap((flight) => {
-      const { id, way, tokens } = flight;
+      const { id, way, tokens, width } = flight;
       const placeAt = (instant: number): Point => placeOf(flight, instant);
-      const widthAt = (instant: number, height: number): number => areaOf(flight, instant, height).width;
       return tokens
         .slice(0, 1)
-        .map((token) => ({ id, token, isHeld: false, direction: directionOf(way), placeAt, widthAt }));
+        .map((token) => ({ id, token, isHeld: false, direction: directionOf(way), placeAt, width }));
     });
   const waiting = held.map(({ id, token, way, stopsAt }) => ({
     ...{ id, token, isHeld: true, direction: directionOf(way), placeAt: () => way.at(stopsAt) },
@@ -38,8 +37,7 @@ export function targetsOf(flights: readonly Flight[], held: readonly HeldMessage
 }
 
 /** The width of a message with its label. `height` is the size of its mark. */
-export const targetWidth = (target: Target, now: number, height: number): number =>
-  target.widthAt?.(now, height) ?? markWidth(target.token, height);
+export const targetWidth = (target: Target, height: number): number => target.width ?? markWidth(target.token, height);
 
 /** A finger needs at least 24 pixels. */
 const reach = 22;
@@ -50,7 +48,7 @@ export function nearest(targets: readonly Target[], at: Point, now: number, heig
   let least = reach;
   for (const target of targets) {
     const { x, y } = target.placeAt(now);
-    const width = targetWidth(target, now, height);
+    const width = targetWidth(target, height);
     const beyond = Math.max(0, Math.abs(at.x - x) - (width - height) / 2);
     const distance = Math.hypot(beyond, at.y - y);
     if (distance < least) [best, least] = [target, distance];

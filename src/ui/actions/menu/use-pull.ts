@@ -21,6 +21,7 @@ interface Press {
 interface PullOptions {
   /** The width of the page in design units. */
   readonly width: number;
+  readonly canDrag: boolean;
   find(at: Point): Target | null;
   /** The pointer is over a message. */
   point(target: Target): void;
@@ -32,7 +33,7 @@ interface PullOptions {
 const slack = 5;
 
 /** Drags a message. The run pauses during the drag, and Escape cancels it. */
-export function usePull({ width, find, point, finish, click }: PullOptions): {
+export function usePull({ width, canDrag, find, point, finish, click }: PullOptions): {
   readonly pulling: Pulling | null;
   readonly handlers: HTMLAttributes<HTMLElement>;
 } {
@@ -69,7 +70,8 @@ export function usePull({ width, find, point, finish, click }: PullOptions): {
         const from = placeOf(event);
         const target = event.button === 0 && event.isPrimary ? find(from) : null;
         isClick.current = target !== null;
-        press.current = target && { target, from, wasPlaying: isResumable(player.getState()) };
+        press.current =
+          target === null || !canDrag ? null : { target, from, wasPlaying: isResumable(player.getState()) };
         // Otherwise the same movement could also be a stroke that cuts the network.
         event.currentTarget.toggleAttribute('data-pressed', target !== null);
         if (target !== null) point(target);

@@ -80,7 +80,15 @@ function PrintedPicture({ planned, View, quotes }: PrintedPictureProps): JSX.Ele
       {!hasStage && <RulesOffLine portrait={entry.portrait} setup={trace.setup} />}
       {hasStage && (
         <IsAsking value={isSealed}>
-          <PrintedStage run={run} entry={entry} trace={trace} now={to} title="" hasClient={planned.hasClient} />
+          <PrintedStage
+            run={run}
+            entry={entry}
+            trace={trace}
+            now={to}
+            restsAt={to}
+            title=""
+            hasClient={planned.hasClient}
+          />
         </IsAsking>
       )}
       {View && <PrintedBand View={View} run={run} entry={entry} trace={trace} now={to} sheet={sheet} quotes={quotes} />}

@@ -27,7 +27,6 @@ import { shownTally } from '../../../../ui/stage/places-of';
 import { ProcessButton } from '../../../../ui/stage/process-button';
 import { IsAsking } from '../../../../ui/stage/ring';
 import { RulesOffLine } from '../../../../ui/stage/rules-off';
-import { inFlightAfter } from './in-flight';
 import { NameVerbs } from './name-verbs';
 import { StopHeadline } from './stop-headline';
 import { type StageRoom, stopStage } from './stop-stage';
@@ -88,7 +87,6 @@ function RunPicture({
   const { isScaled, hasNames, height } = factsOfView(picture);
   const isSplit = Boolean(canSplit && isScaled && !isFull);
   const isSealed = isAsking(stop, isTurned);
-  const inFlight = useMemo(() => (isSealed ? inFlightAfter(stretch) : undefined), [isSealed, stretch]);
   const settingsOff = isTurned ? '' : lackedSettings(stop).join(', ');
   const view = isFull ? viewIn(stretch.entry, picture) : viewBelow(stretch.entry, picture);
   const PictureInStop = view && views[view].PictureInStop;
@@ -150,7 +148,7 @@ function RunPicture({
         {!hidesStage && (
           <div className="stop-stage">
             <IsAsking value={isSealed}>
-              <RunFrame layout={layout} isInFlow stage={{ isNumbered: true, inFlight, settingsOff }} />
+              <RunFrame layout={layout} isInFlow stage={{ isNumbered: true, restsAt: stretch.to, settingsOff }} />
             </IsAsking>
           </div>
         )}

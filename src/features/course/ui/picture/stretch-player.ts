@@ -59,7 +59,7 @@ export function stretchPlayer(
 /** A telling is cached by the steps of its run, so a stretch must get the same future each time. */
 const futures = new WeakMap<AnyTrace, AnyTrace>();
 
-/** The stage draws a message faintly unless it knows that it arrives. So only a sealed run ends with the stretch. */
+/** The stage prefers the labels of messages that will change their receivers. So only a sealed run ends with the stretch. */
 export function shownTrace({ entry, trace }: Stretch, isSealed: boolean): AnyTrace {
   if (isSealed) return trace;
   const whole = futures.get(trace) ?? foresee(trace, entry);
