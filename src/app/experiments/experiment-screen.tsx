@@ -47,7 +47,7 @@ function Chart({ spec }: { readonly spec: ChartSpec }): JSX.Element {
   const drawn = state.status === 'drawn' ? state : null;
   const { watched, isOpening, watch } = useWatching(printSpec(spec), drawn);
   const question = t(`experiments.${id}.question`);
-  const headline = drawn?.chart.headline && drawn.chart.reason ? t(drawn.chart.headline) : question;
+  const headline = drawn?.chart.headline ? t(drawn.chart.headline) : question;
   useHeading(question);
   useSpeakerNotes(question, headline, drawn?.chart.headline && drawn.chart.reason ? t(drawn.chart.reason) : '');
   const show = (next: ChartSpec): void => navigate(chartRoute(next));
