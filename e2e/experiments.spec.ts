@@ -59,7 +59,7 @@ test('Network kills the leader of the own cluster, and a bad link says what is w
   await page.keyboard.press('Enter');
   await expect(page.getByRole('rowheader')).toHaveText(['5 servers', '3 servers']);
   await whenDone(page);
-  const [, slowest] = /took (.*)\.$/.exec(await page.getByRole('heading', { level: 1 }).innerText());
+  const [, slowest] = /took (.*)\.$/.exec(await page.getByRole('heading', { name: 'In your cluster' }).innerText());
   await button(page, 'Play the slowest').click();
   await expect(page).toHaveTitle(new RegExp(`5 servers, run \\d+: ${slowest}`));
   await page.goto('/#experiment=outage&variant=paxos');

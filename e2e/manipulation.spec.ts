@@ -225,7 +225,8 @@ test('a dead card restarts its server', async ({ page }) => {
   await card.click();
   await expect(page.locator('[data-verb="start"]')).toHaveText('Restart');
   await restart.press('Enter');
-  await expect(card).toHaveAttribute('data-role', 'follows');
+  await expect(card).toHaveAttribute('data-life', 'up');
+  await expect(page.getByTestId('verbs')).toHaveCount(0);
   await expect(restart).toHaveCount(0);
   await expect(page.locator('.card:focus')).toHaveCount(1);
 });

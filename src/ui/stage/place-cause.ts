@@ -10,7 +10,7 @@ import type { AnyTrace, AnyWorld } from '../../engine/runs/any-trace';
 import { facesIn } from '../../engine/story/faces-in';
 import { cutTo } from '../../engine/text/text-width';
 import type { Kind, Measures } from '../layout/measures';
-import { memoryOf, wordsRoomOf } from './dial';
+import { isUpright, memoryOf, wordsRoomOf } from './dial';
 import { emptyLine, firstFitting, type Line } from './line-of-parts';
 import { IsAsking } from './ring';
 import { type Box, middleOf, type Row } from './row';
@@ -78,7 +78,8 @@ export function placeCause({ process, lines }: Cause, stage: Stage, words: Trans
   const spoken = words('story.cause.spoken', { name: nameIn(world, process), cause: whole });
   const { top, bottom } = memoryOf(card);
   const outline = { x: box.x, y: top, width: box.width, height: bottom - top };
-  const inCard = face.footer ? undefined : fitting(wordsRoomOf(card).room);
+  // The words of an upright card reach up to its outline.
+  const inCard = face.footer ? undefined : fitting(wordsRoomOf(card).room - (isUpright(card) ? 2 : 0));
   if (inCard) return { process, spoken, line: inCard, outline, plate: null };
   const { margin, width: page } = measures;
   const line = fitting(longest.plate * font) ?? fitting(page - 2 * margin - font, 0) ?? emptyLine;
