@@ -14,7 +14,7 @@ const query = new URLSearchParams(window.location.search);
 
 const isElsewhere = ['embed', 'notes'].some((key) => query.has(key)) || memory.read('workbench') === 'on';
 // The picture has the view of a first visit, and another one would move the stage.
-const hasOwnView = memory.read(viewKey) !== null;
+const hasOwnView = Boolean(memory.read(viewKey));
 
 if (window.location.protocol === 'file:') showNotLoaded(document, 'as-file');
 else if (isTooOld(window)) showNotLoaded(document, 'too-old');

@@ -18,7 +18,7 @@ interface OpenViewProps extends Pick<ViewPaneProps, 'view' | 'isEditable' | 'tim
 }
 
 /** In units: the height of the list above a view, and the size of its text. */
-const [rowHeight, listText] = [40, 16.5];
+const [rowHeight, listText] = [30, 16.5];
 /** In ems: the room between the list and the view. */
 const listGap = 0.6;
 
@@ -33,8 +33,11 @@ export function OpenView({ id, hasTabs, ...pane }: OpenViewProps): JSX.Element {
   // In the place of the stage, a view has height to spare, and its width decides how large its text is.
   const isRow = isPhone || (layout.parts.claim === true && layout.parts.cards === undefined);
   const hasList = hasTabs && layout.handheld?.hasTabs !== false && (isPhone || names.length > 1);
-  const widest = Math.max(...names.map((name) => textWidth(say(name), 1, true)));
-  const textSize = layout.kind === 'projector' ? layout.fonts.row : listText;
+  const isProjector = layout.kind === 'projector';
+  // The large names of a projector wrap, or the view would lose too much width.
+  const lines = names.flatMap((name) => (isProjector ? say(name).split(' ') : say(name)));
+  const widest = Math.max(...lines.map((line) => textWidth(line, 1, true)));
+  const textSize = isProjector ? layout.fonts.row : listText;
   const size = isRow ? rowHeight : Math.round((widest + listGap) * textSize);
   const inner = useMemo(() => (hasList ? besideList(layout, size, isRow) : layout), [layout, hasList, size, isRow]);
   return (
@@ -60,7 +63,7 @@ export function OpenView({ id, hasTabs, ...pane }: OpenViewProps): JSX.Element {
       )}
       <div id={id} role="tabpanel" aria-label={say(pane.view)}>
         <LayoutContext value={inner}>
-          <ViewPane {...pane} box={inner.boxes.view} />
+          <ViewPane {...pane} box={inner.boxes.view} listWidth={hasList && !isRow ? size : 0} />
         </LayoutContext>
       </div>
     </div>

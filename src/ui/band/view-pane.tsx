@@ -11,7 +11,7 @@ export interface ViewPaneProps extends ViewProps {
 }
 
 /** One view, in an element of the size of its box. */
-export function ViewPane({ view, sheet, box, isEditable, time }: ViewPaneProps): JSX.Element {
+export function ViewPane({ view, sheet, box, isEditable, listWidth, time }: ViewPaneProps): JSX.Element {
   const { Picture } = views[view];
   const isFull = useIsViewFull();
   return (
@@ -19,7 +19,7 @@ export function ViewPane({ view, sheet, box, isEditable, time }: ViewPaneProps):
       {viewFacts[view].isTimeLine && time ? (
         time(box)
       ) : (
-        <Picture box={box} sheet={sheet} isEditable={isEditable} isFull={isFull} />
+        <Picture box={box} sheet={sheet} isEditable={isEditable} isFull={isFull} listWidth={listWidth} />
       )}
     </div>
   );

@@ -15,6 +15,8 @@ export interface ViewProps {
   readonly isEditable?: boolean | undefined;
   /** Whether the view has taken the room of the stage. */
   readonly isFull?: boolean | undefined;
+  /** The width of the list of views left of the box. The view can put a few choices of its own at the foot of that column. */
+  readonly listWidth?: number | undefined;
   /** Whether the names in the view choose their processes, as cards do. */
   readonly choosesProcess?: boolean | undefined;
   /** The only sheet to show, in a view that has several. */

@@ -30,6 +30,8 @@ interface ChartWishes {
   readonly leastText: number;
   /** The user prefers the whole chart to large text. */
   readonly isWhole: boolean;
+  /** The choice of what the sheet shows needs no room in the box. */
+  readonly isMenuOutside?: boolean;
 }
 
 /** In ems. */
@@ -42,7 +44,7 @@ export function chartsOf(
   diagrams: readonly Diagram[],
   box: Size,
   wording: Wording,
-  { leastText, isWhole }: ChartWishes,
+  { leastText, isWhole, isMenuOutside }: ChartWishes,
 ): Charts {
   const leastScale = leastText / labelSize;
   if (leastText === 0)
@@ -51,7 +53,8 @@ export function chartsOf(
   if (whole) return { needsCloseUps: false, origin: [0, 0], sheetFor: () => whole };
   const em = menuSize(leastText);
   const widest = Math.max(menu.leastWidth, ...diagrams.map(({ name }) => textWidth(wording.name(name), 1, true)));
-  const [left, top] = box.width > 4 * box.height ? [(widest + menu.padding) * em, 0] : [0, menu.height * em];
+  const inBox: Point = box.width > 4 * box.height ? [(widest + menu.padding) * em, 0] : [0, menu.height * em];
+  const [left, top] = isMenuOutside ? [0, 0] : inBox;
   const rest = { width: box.width - left, height: box.height - top };
   if (isWhole) return { needsCloseUps: true, origin: [left, top], sheetFor: among(sheetsOf(diagrams, rest, wording)) };
   const [dx, dy] = [overhang.width * leastScale, overhang.height * leastScale];

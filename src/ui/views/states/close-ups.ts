@@ -50,7 +50,7 @@ interface Setting {
   readonly wording: Wording;
 }
 
-/** Adds neighbours to some states for as long as they fit: first the rest of their own group, and last the state `down`. */
+/** Adds neighbours to some states for as long as they fit: first the rest of their own group, and last the state `down`. A faint state never takes their room. */
 function grownAround(subject: readonly string[], drawing: Drawing, { diagram, frame, wording }: Setting): Option {
   const optionWith = (ids: ReadonlySet<string>, seats = Math.min(mostSeats, diagram.processes.length)): Option => {
     const excerpt = excerptOf(drawing, ids);
@@ -79,7 +79,9 @@ function grownAround(subject: readonly string[], drawing: Drawing, { diagram, fr
         label !== null && ((topOf(from) === id && kept.has(to)) || (topOf(to) === id && kept.has(from))),
     );
   for (const id of home) tryWith(inside(id));
-  const untried = new Set(drawing.states.filter(({ id, group }) => group === null && id !== down));
+  const untried = new Set(
+    drawing.states.filter(({ id, group, tone }) => group === null && id !== down && tone !== 'faint'),
+  );
   for (let next = [...untried].find(isNeighbour); next; next = [...untried].find(isNeighbour)) {
     untried.delete(next);
     tryWith([next]);

@@ -76,7 +76,7 @@ function reserveMargins({ drawing, columns, rows, roomOf }: Grid): void {
     reserve(columns[group.columns[0]], 'before', padding);
     reserve(columns[group.columns[1]], 'after', padding);
     // Processes gather in the last state of a group.
-    reserve(columns[group.columns[1]], 'wish', 1.25 * roomyState);
+    reserve(columns[group.columns[1]], 'wish', 1.6 * roomyState);
     reserve(rows[group.rows[0]], 'before', groupHead);
     reserve(rows[group.rows[1]], 'after', 8);
   }

@@ -122,9 +122,10 @@ export function scaleOf(sizes: readonly Size[], frame: Frame): number {
 
 export function sheetOf(options: readonly Option[], frame: Frame, wording: Wording): Sheet {
   const { box, isUpright, head } = frame;
-  // Of the room beyond the normal size, half goes to the texts and half to the tokens.
+  // Of the room beyond the normal size, half goes to the texts and half to the tokens. Those get the first fifth of spare width.
   const fitting = scaleOf(options, frame);
-  const scale = Math.min(fitting, (normalScale(frame) + fitting) / 2);
+  const roomy = box.width / (1.2 * sizeOf(options, frame).width);
+  const scale = Math.min(fitting, (normalScale(frame) + fitting) / 2, Math.max(normalScale(frame), roomy));
   const room = { width: box.width / scale - 2 * margin, height: box.height / scale - 2 * margin };
   const grown = (option: Option, side: keyof Size): number => {
     const sharing = (side === 'height') === isUpright ? options : [option];

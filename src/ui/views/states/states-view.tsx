@@ -24,7 +24,7 @@ import { fullName, type Wording, wordingOf } from './wording';
 const StateDetails = late(async () => (await import('./state-details')).StateDetails);
 
 /** The state charts of the run, with each process as a token on its state. */
-export function StatesView({ box, isEditable = false }: ViewProps): JSX.Element | null {
+export function StatesView({ box, isEditable = false, listWidth = 0 }: ViewProps): JSX.Element | null {
   const { width, height } = box;
   const t = useWords();
   const portrait = usePlayer((state) => state.entry.portrait);
@@ -37,9 +37,11 @@ export function StatesView({ box, isEditable = false }: ViewProps): JSX.Element 
   const wording = useMemo(() => wordingOf(t, portrait, setup.code), [t, portrait, setup.code]);
   const leastText = useLeastText(box);
   const [isWhole, setWhole] = useState(false);
+  // Below the list of views, only one line is free.
+  const isMenuOutside = listWidth > 0 && diagrams.length === 1;
   const charts = useMemo(
-    () => chartsOf(diagrams, { width, height }, wording, { leastText, isWhole }),
-    [diagrams, width, height, wording, leastText, isWhole],
+    () => chartsOf(diagrams, { width, height }, wording, { leastText, isWhole, isMenuOutside }),
+    [diagrams, width, height, wording, leastText, isWhole, isMenuOutside],
   );
   const moment = useMoment(setup, diagrams);
   // A narrow box shows one kind of process: the chosen one, that of the selected process, or the one that has moved last.
@@ -54,7 +56,11 @@ export function StatesView({ box, isEditable = false }: ViewProps): JSX.Element 
   const sheet = charts.sheetFor(diagram, focusIn(moment, diagram, selected));
   return (
     <div className="states" data-testid="states" style={{ fontSize: `calc(${menuSize(leastText)} * var(--u))` }}>
-      <div className="states-kinds" data-beside={charts.origin[0] > 0 || undefined}>
+      <div
+        className="states-kinds"
+        data-beside={isMenuOutside || charts.origin[0] > 0 || undefined}
+        style={isMenuOutside ? { inset: `auto auto 0 calc(${-listWidth} * var(--u) - 0.5em)` } : undefined}
+      >
         {sheet.figures.length < diagrams.length && (
           <Tabs
             label={t('story.states.kinds')}
