@@ -9,7 +9,7 @@ test('after the story the cluster lives, until the user pauses or prefers less m
   const end = await stepNumber(page);
   await expect(play).toHaveAccessibleName('Play');
   for (const key of ['ArrowLeft', ']', ']', 'Space']) await page.keyboard.press(key);
-  await expect(claim(page)).toContainText('your turn');
+  await expect(claim(page)).toContainText('Your turn');
   await expect(play).toHaveAccessibleName('Pause');
   const first = await stage(page).innerHTML();
   await expect.poll(() => stage(page).innerHTML()).not.toBe(first);

@@ -63,7 +63,7 @@ test('the stage exports as SVG and PNG, in both themes', async ({ page }) => {
   const { texts, error } = await readSvg(page, light.text);
   expect(error).toBe('');
   for (const name of ['S1', 'S2', 'S3', 'S4', 'S5']) expect(texts).toContain(name);
-  expect(texts.join(' ')).toContain('Who leads next?');
+  expect(texts.join(' ')).toContain('Any three are enough to go on.');
   expect(light.text).not.toMatch(/var\(|class=|style=|https?:(?!\/\/www\.w3\.org\/2000\/svg)/);
   expect(light.text).toContain("@font-face { font-family: 'Source Sans 3'; src: url(data:");
   await page.getByTestId('export-theme').selectOption('dark');

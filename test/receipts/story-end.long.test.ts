@@ -34,7 +34,7 @@ describe('the story of a fault', () => {
     [zookeeper, 'S3 create /a; crash S3', /^S2 leads.* \| “create \/a” got no answer, but it took effect\.$/],
     [zookeeper, 'S3 create /a; crash S3; run serving; leader create /b', /^S2 leads epoch 2\. \| “create \/a” got no/],
     [zookeeper, 'S3 create /a; crash S3; end; leader create /b', /^Write 2\.1 is committed/],
-    [zookeeper, 'S3 create /a; end; crash S3', /^S2 leads epoch 2\. \| A majority/],
+    [zookeeper, 'S3 create /a; end; crash S3', /^S2 leads epoch 2\. \| Both had the same log/],
     [zookeeper, 'S3 create /a; run committed; run 5ms; crash S3', /^S2 leads epoch 2\. \| [^“]*$/],
     [zookeeper, 'crash S3; end; S2 create /a; start S3', /^(S2 leads|S3 follows S2)[^“]*$/],
     [zookeeper, 'crash S1', /^S3 leads epoch 1\. \| S1 dies\./],
@@ -63,7 +63,7 @@ describe('the story of a fault', () => {
     [
       multi,
       'S1 propose a; run 7ms; isolate S1; run 1s',
-      /^S. leads.* \| “propose a” still waits, but it took effect\.$/,
+      /^S. leads.* \| “propose a” still waits, but it took effect\. S2 won/,
     ],
     ['protocol: outbox', 'pause O; end; O order 1', /^A client orders .* still waits/],
     ['servers: 3; clients: 1', 'crash S2 S3; end; C1 create /a x', /^S1 waits for .* \| “create \/a” got no answer/],

@@ -38,7 +38,7 @@ describe('a report', () => {
   it('says why S4 wins', async () => {
     const report = await shipped('main-leader-dies');
     expect(report).toMatch(
-      /^# ZooKeeper: What if the leader dies\?\n\nFive servers, with empty disks\.\n.*\*\*S5 dies\.\*\*\n\n- At first, each server votes for itself\.\n- S4 beats S3.*\n## Who leads\?/s,
+      /^# ZooKeeper: What if the leader dies\?\n\nFive servers, with empty disks\.\n.*\*\*S5 dies\.\*\*\n\n- At first, each server votes for itself\.\n- S4 beats S3.*\n## Election/s,
     );
     expect(stepRowsOf(report)).toContainEqual([
       '176',
@@ -60,7 +60,7 @@ describe('a report', () => {
     expect(start).toMatch(/^# Raft: A run\n\nSeven servers\./);
     expect(start?.match(/^\| S\d /gm)).toHaveLength(7);
     expect(start).toContain('| S7 | term 7 | 1 1 1 2 2 2 3 3 3 3 3 |');
-    expect(chapters.map((text) => text.split('\n')[0])).toEqual(['An election', 'S1 leads', 'Invariants', 'Scenario']);
+    expect(chapters.map((text) => text.split('\n')[0])).toEqual(['Election', 'S1 leads', 'Invariants', 'Scenario']);
     expect(chapters[0]).toMatch(/\| S1 \| candidate.* \| 1 1 1 4 4 5 5 6 6 6 \|/);
     expect(chapters[1]).toMatch(/\| S2, S3, S6, S7 \| follower.* \| \*\*1 1 1 4 4 5 5 6 6 6 8\*\* \|/);
   });

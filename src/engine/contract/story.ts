@@ -7,6 +7,7 @@ import type { Buttons } from './buttons';
 import type { Cause } from './cause';
 import type { Contest } from './contest';
 import type { Finding, Question, Subject } from './describe';
+import type { Elections } from './elections';
 import type { ElectionPart, KeySentences } from './key-sentences';
 import type { LastRequest } from './last-request';
 import type { LogProgress } from './log-progress';
@@ -28,6 +29,7 @@ export interface Story<P extends ProtocolTypes> {
   keySentences?(setup: Setup<P>): KeySentences;
   /** Null unless the claim tells a step between the loss of a leader and the next one. A crash point can shorten those. */
   electionPart?(claim: Claim): ElectionPart | null;
+  readonly elections?: Elections<P>;
   /** Who cannot go on until something is repaired. */
   waiting?(past: Past<P>): Waiting | null;
   readonly timeouts?: Timeouts<P>;
@@ -120,7 +122,7 @@ export interface Claim<Kind extends string = string> {
   readonly says: StorySentence;
   /** At most 85 characters, 40 in Chinese. */
   readonly because: StorySentence | null;
-  /** Null: the claim belongs to the chapter before it. Until the user gets there, the title `ID` reads `ID.ahead`, or is a number. */
+  /** Null: the claim belongs to the chapter before it. Until the user gets there, the title `ID` reads `ID.ahead`, or “Later”. */
   readonly chapter: Sentence | null;
   /** The step of the event that it tells. If the same happens again, it is news again. A situation has no step. */
   readonly step?: StepIndex;

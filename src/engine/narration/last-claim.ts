@@ -18,6 +18,8 @@ import {
 } from '../story/fate-sentences';
 import { interruptedRequests, isFaultOrRepair, isOpen } from '../story/interrupted';
 import { standingOf } from '../story/standing';
+import type { Telling } from '../story/telling';
+import { electionEnd } from './election-end';
 
 type AnyPast = Past<ProtocolTypes>;
 
@@ -26,6 +28,7 @@ export interface StoryEnd {
   readonly entry: ProtocolEntry;
   /** The last claim of the protocol's story. */
   readonly told: Claim;
+  readonly telling: Pick<Telling, 'writable'>;
   /** The request of a crash point that the user has chosen. */
   readonly chosen: RequestId | null;
 }
@@ -37,7 +40,7 @@ const say = (id: string, values: Facts = {}): Sentence => ({ id: `story.end.${id
 
 /**
  * The claim on which a story rests. Its headline says how the cluster stands, and the line below has the news of interrupted
- * requests. A fate is the headline only if it is an alarm, or if the user has asked for it. Returns `told` if that says it all.
+ * requests, or else why the leader has won. A fate is the headline only if it is an alarm, or if the user has asked for it. Returns `told` if that says it all.
  */
 export function lastClaim(end: StoryEnd, words: Words): Claim {
   const { past, entry, told, chosen } = end;
@@ -55,11 +58,24 @@ export function lastClaim(end: StoryEnd, words: Words): Claim {
     const tone = isAlarm(first) ? 'broken' : 'plain';
     return { ...reworded(told, 'fate', fateSentence(first, words), because), tone };
   }
-  const claim = standingClaim(end, wait, receipts, words);
   const [only, second] = news;
+  const fates = only === undefined ? null : second ? fatesSentence('requests', news, words) : fateSentence(only, words);
+  const election = electionEnd(past, entry, told, end.telling);
+  if (election !== null) {
+    const because = joined([fates, election.because, election.outage], words);
+    if (because !== null) return reworded(told, 'standing', election.says, because);
+  }
+  const claim = standingClaim(end, wait, receipts, words);
   const isExplained = tellsWait(claim) || wait?.explains.includes(claim.kind);
-  if (only === undefined || (isExplained && news.every(isHeldUp))) return claim;
-  return { ...claim, because: second ? fatesSentence('requests', news, words) : fateSentence(only, words) };
+  return fates === null || (isExplained && news.every(isHeldUp)) ? claim : { ...claim, because: fates };
+}
+
+/** The first of these sentences, and the second if the line has room for it. */
+function joined(sentences: readonly (Sentence | null)[], words: Words): Sentence | null {
+  const [first, second] = sentences.filter((each) => each !== null);
+  if (first === undefined || second === undefined) return first ?? null;
+  const both = { ...say('both'), parts: { first, second } };
+  return widthOf(words(both)) <= longestReason ? both : first;
 }
 
 const tellsWait = ({ kind, goal }: Claim): boolean => kind === 'waiting' || goal === 'blocked';

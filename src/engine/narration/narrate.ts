@@ -31,7 +31,7 @@ export function narrate(trace: AnyTrace, entry: ProtocolEntry, options: Narratio
     reading: readingAloud(whole, telling, createTranslator(options.language)),
     opening: openingScene(trace, telling, options),
   };
-  const restingAt = oncePerStep((scene, step) => lastSentence(scene, step, trace, entry, options));
+  const restingAt = oncePerStep((scene, step) => lastSentence(scene, step, { trace, telling }, entry, options));
   let quick: QuickRun | undefined;
   return {
     everyStep,
@@ -78,13 +78,16 @@ function keySentences(
 function lastSentence(
   scene: Scene,
   step: StepIndex,
-  trace: AnyTrace,
+  { trace, telling }: { readonly trace: AnyTrace; readonly telling: Telling },
   entry: ProtocolEntry,
   { hasActed, chosenRequest: chosen, language }: NarrationOptions,
 ): Scene {
   if (!hasActed || step < 0) return scene;
-  // 12. The newest claim is often a detail. After an act, the user wants to know how the cluster stands, and what their request came to.
-  const claim = lastClaim({ past: runUpTo(trace, step), entry, told: scene.claim, chosen }, createTranslator(language));
+  // 12. The newest claim is often a detail. After an act, the user wants to know who leads and why, and what their request came to.
+  const claim = lastClaim(
+    { past: runUpTo(trace, step), entry, told: scene.claim, telling, chosen },
+    createTranslator(language),
+  );
   return claim === scene.claim ? scene : { ...scene, claim, writtenBy: 'lastClaim' };
 }
 

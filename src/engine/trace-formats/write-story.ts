@@ -11,6 +11,7 @@ import { type Telling, tell } from '../story/telling';
 import type { Describer } from './entry';
 import { clipped, wholeRun } from './step-range';
 import type { WriteOptions } from './write-options';
+import { writtenOut } from './written-out';
 
 /** A run as the page tells it. `public/schema/story-1.json` describes this. Times are in microseconds. */
 export interface StoryFile {
@@ -38,7 +39,7 @@ export function storyOf<P extends ProtocolTypes>(
 ): StoryFile {
   const say = ({ id, values }: Sentence): string => words(id, values);
   const said = ({ says, because }: { says: Sentence; because: Sentence | null }): Said => ({
-    says: say(says),
+    says: say(writtenOut(says)),
     because: because === null ? null : say(because),
   });
   const { from, to } = clipped(trace, range);

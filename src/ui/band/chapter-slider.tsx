@@ -63,13 +63,13 @@ export function ChapterSlider({ most }: { readonly most: number }): JSX.Element 
         key={position}
         type="button"
         aria-current={position === present ? 'step' : undefined}
-        title={nameOf(segment, position, t)}
+        title={nameOf(segment, t)}
         onClick={() => {
           player.getState().dismissNotice();
           player.getState().seek(segment.start);
         }}
       >
-        <span>{nameOf(segment, position, t)}</span>
+        <span>{nameOf(segment, t)}</span>
       </button>
     );
   return (

@@ -33,11 +33,10 @@ export function segmentsOf({ chapters, reading, telling }: ToldRun, lastSeen: nu
   });
 }
 
-/** A chapter that lies ahead never has its title, which could tell the outcome. Without a neutral name, it has its number. */
-export function nameOf({ title, era }: Segment, position: number, t: Translate): string {
-  const numbered = t('story.chapter.numbered', { number: position + 1 });
-  if (title === null) return numbered;
-  return era === null ? t({ id: `${title.id}.ahead`, values: {}, defaultText: numbered }) : t(title);
+/** A chapter that lies ahead has a neutral name, because its title could tell the outcome. For a phase, the two are the same. */
+export function nameOf({ title, era }: Segment, t: Translate): string {
+  if (title === null) return '';
+  return t(era === null ? { ...title, id: `${title.id}.ahead`, defaultText: t('story.chapter.later') } : title);
 }
 
 /** The colour of the newest leader. Without a leader, it is vacant as long as somebody looks for one. */

@@ -83,9 +83,9 @@ describe('the story', () => {
 
   it('tells two requests with the same name apart in its last line', () => {
     const { trace: past, entry, claims } = runOf('same-name');
-    expect(lineOf(lastClaim({ past, entry, told: claims.at(-1), chosen: null }, words))).toContain(
-      'The earlier “create /note-” got no answer, but it took effect.',
-    );
+    expect(
+      lineOf(lastClaim({ past, entry, told: claims.at(-1), telling: tell(past, entry.story), chosen: null }, words)),
+    ).toContain('The earlier “create /note-” got no answer, but it took effect.');
   });
 });
 

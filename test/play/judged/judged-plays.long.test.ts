@@ -13,8 +13,9 @@ import { anyPlay } from './any-play';
 import { foreseen } from './hindsight';
 import { measured } from './measure';
 import { falseSentences, toldSentences } from './told-sentences';
+import { winners } from './winners';
 
-const judges = { ...measured, ...foreseen };
+const judges = { ...measured, ...foreseen, ...winners };
 
 /** The seeds for each tab. `ENSEMBLE_PLAYS=100..300` plays thousands of other runs. */
 const [first, last] = (process.env.ENSEMBLE_PLAYS ?? '1..8').split('..').map(Number);

@@ -4,6 +4,7 @@ import { packages } from '../../../src/protocols/packages';
 import { foreseen } from './hindsight';
 import { measured } from './measure';
 import { unjudged } from './unjudged';
+import { winners } from './winners';
 
 /** The catalogues that have sentences of a story, by the start of their ids. */
 const catalogues = [
@@ -12,7 +13,7 @@ const catalogues = [
   ...packages.map(({ name, replaces }) => [
     replaces?.protocol ?? name,
     `protocols/${name}/words/en.json`,
-    name === 'sagas' ? /^story\.(key|why|broken)\./ : /^(story|service)\.(claim|because|key|line)\./,
+    name === 'sagas' ? /^story\.(key|why|broken)\./ : /^(story|service)\.(claim|because|key|line|won)\./,
   ]),
 ];
 
@@ -25,12 +26,12 @@ const texts = catalogues.flatMap(([prefix, path, isTold]) =>
 const namesTime = /\{time\}|[\d}] (ms|s|seconds)\b/;
 const predicts =
   /\b(cannot(?! (know|see|tell))|will(?![^.]*\?)|in vain|nobody (wins|can)|(no \w+|none|neither) can|can (\w+ nothing|never)|stuck|blocked)\b/i;
-const needsJudge = ({ id, text }) => id.startsWith('timeouts.') || namesTime.test(text) || predicts.test(text);
+const needsJudge = ({ id, text }) => /^timeouts\.|\.won\./.test(id) || namesTime.test(text) || predicts.test(text);
 
-const judged = Object.keys({ ...measured, ...foreseen });
+const judged = Object.keys({ ...measured, ...foreseen, ...winners });
 const excused = Object.values(unjudged).flat();
 
-it('a text with a time, a prediction or the cause of a timeout has a judge or an excuse', () => {
+it('a text with a time, a prediction, or the cause of a timeout or a win has a judge or an excuse', () => {
   const open = texts.filter((each) => needsJudge(each) && ![...judged, ...excused].includes(each.id));
   expect(open.map(({ id, text }) => `${id}: ${text}`)).toEqual([]);
 });

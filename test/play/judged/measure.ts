@@ -2,6 +2,7 @@
 import { actorOf, worldAt } from '../../../src/engine/kernel/run';
 import { toArray } from '../../../src/engine/kernel/vector';
 import { idOf, judging } from './told-sentences';
+import { winsIn } from './winners';
 
 /** Both ends of a time such as `1,099 ms`, `1.25 s` or `150–300 ms`, in microseconds. */
 function microseconds(text) {
@@ -115,7 +116,28 @@ function isSessionTimeout(past, name, seconds) {
   return Math.abs(granted - 1000 * seconds) < 100 || `it is ${granted} ms`;
 }
 
+/**
+ * An outage ends with the win of the new leader. It begins with the death of the old one if nothing else has happened since that one
+ * won, and otherwise with an act, a milestone or a new promise.
+ */
+function lastsUntilWin(past, { time }) {
+  const [win, before] = winsIn(past).reverse();
+  if (before === undefined) return 'the first election is no outage';
+  const acts = toArray(past.interventions).filter(({ act }) => act.type !== 'request');
+  const [{ act: first } = {}] = acts;
+  const isPlain =
+    acts.length === 1 && first.type === 'crash' && first.process === before.process && acts[0].step > before.step;
+  const promises = toArray(past.steps).filter(({ effects }) => effects.some(({ type }) => type === 'persist'));
+  const starts =
+    isPlain && !hasLoss({ worlds: [past.head.world] }) ? acts : [...acts, ...toArray(past.milestones), ...promises];
+  const [named] = microseconds(time);
+  // The sentence has two digits.
+  const slack = Math.max(500, 10 ** Math.floor(Math.log10(named) - 1) / 2);
+  return starts.some(({ at }) => Math.abs(win.at - at - named) <= slack) || `it has won at ${win.at} µs`;
+}
+
 export const measured = {
+  'story.end.outage': lastsUntilWin,
   'story.act.latency': (past, { from, to, time }) => {
     const [senders, receivers] = [from, to].map((names) => [names].flat().map((name) => idOf(past, name)));
     return linksTake(linksBetween(past.head.world, senders, receivers), time);

@@ -11,6 +11,7 @@ import { isNote } from '../../narration/notes';
 import { withoutHandling } from '../../narration/without-handling';
 import type { Scene, Telling } from '../../story/telling';
 import { isIn, type StepRange } from '../step-range';
+import { writtenOut } from '../written-out';
 import { actSentence } from './act-sentence';
 import { joined } from './blocks';
 import { heldWrite } from './held-write';
@@ -57,7 +58,7 @@ export function summaryOf(run: ReportedRun, telling: Telling, range: StepRange):
   const start = range.from === 0 ? -1 : range.from;
   const acts = actsIn(run, range, between(start));
   return [null, ...acts].flatMap((done, i): Episode | [] => {
-    const keys = keyScenes(between(done?.step ?? start, acts[i]?.step), table);
+    const keys = keyScenes(between(done?.step ?? start, acts[i]?.step), table).map(onPaper);
     if (done === null) return keys.length === 0 ? [] : { act: null, ...courseOf(keys, telling) };
     const own = keys[0] && tellsAct(run, keys[0], done) ? keys[0] : undefined;
     const line: SummaryLine = own
@@ -162,3 +163,5 @@ function lineOf({ step, claim }: Scene): SummaryLine {
   const { kind, actor, says, because, tone } = claim;
   return { step, kind, actor, says, because, tone, isKey: claim.isKey || isNote(claim) || tone === 'broken' };
 }
+
+const onPaper = (key: KeyScene): KeyScene => ({ ...key, claim: { ...key.claim, says: writtenOut(key.claim.says) } });

@@ -5,6 +5,7 @@ import type { FoldReason } from '../../messages/exchange-types';
 import { contextsOf } from '../../messages/step-context';
 import type { ChapterRange } from '../chapter-ranges';
 import type { WriteOptions } from '../write-options';
+import { writtenOut } from '../written-out';
 import { type Block, type Blocks, heading, paragraph } from './blocks';
 import { isObserved, type ReportedRun } from './reported-run';
 import { stateAfter } from './state-table';
@@ -59,7 +60,7 @@ const sentenceRows = ({ words }: ReportedRun, { from, scenes }: ChapterRange): r
       last: step,
       at,
       process: actor,
-      what: words(says),
+      what: words(writtenOut(says)),
       why: because ? words(because) : '',
       sends: [],
     }));

@@ -5,6 +5,7 @@ import type { Trace } from '../../../engine/kernel/trace';
 import { toArray } from '../../../engine/kernel/vector';
 import { keyScenes, keySentencesOf } from '../../../engine/narration/key-scenes';
 import { tell } from '../../../engine/story/telling';
+import { writtenOut } from '../../../engine/trace-formats/written-out';
 import type { Play } from './play';
 
 const [english, chinese] = [createTranslator('en'), createTranslator('zh-CN')];
@@ -17,7 +18,7 @@ export function playFrom<P extends ProtocolTypes>(trace: Trace<P>, story: Story<
 
 /** The key sentences in English. One that stays whole has its reason. */
 export const linesIn = <P extends ProtocolTypes>({ keys }: Play<P>): readonly string[] =>
-  keys.map(({ claim: { says, because } }) => english(says) + (because ? ` ${english(because)}` : ''));
+  keys.map(({ claim: { says, because } }) => english(writtenOut(says)) + (because ? ` ${english(because)}` : ''));
 
 /** The key sentences with words of their own that do not fit one line. */
 export const overlongLines = <P extends ProtocolTypes>({ keys }: Play<P>): readonly string[] =>

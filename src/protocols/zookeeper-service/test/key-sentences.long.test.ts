@@ -35,7 +35,7 @@ function played(setup, buttons, commands = '') {
 const textsOf = (lines) => lines.map(({ text }) => text);
 
 const election = [
-  'S4 beats S3 in the vote: equal logs, larger id.',
+  'With equal logs, each server switches to the larger id.',
   'S4 won. Before it leads, a majority must join it.',
   'A majority has promised epoch 2.',
   'S4 leads epoch 2.',
@@ -72,13 +72,17 @@ it('a split has a new leader within 25 seconds, and tells what happens to the ol
 });
 
 it.each([
-  ['servers: 3; observers: 1', '', 'S2 beats S1 in the vote: equal logs, larger id.'],
-  ['servers: 3; config: {variant: paper}', '', 'S2 gains votes. Here, only the larger id counts.'],
-  ['servers: 3', 'crash S2; S3 create /a; run settled; start S2', 'S1 beats S2 in the vote: newer log.'],
+  ['servers: 3; observers: 1', '', 'With equal logs, each server switches to the larger id.'],
+  ['servers: 3; config: {variant: paper}', '', 'Here, each server switches to the larger id.'],
+  [
+    'servers: 3',
+    'crash S2; S3 create /a; run settled; start S2',
+    'Each server switches to the vote with the newest log.',
+  ],
   [
     'servers: 3',
     'S3 create /a; run settled; crash S3; run settled; wipe S3; start S3; run settled',
-    'S3 beats S1 in the vote: zxid 2.0, which is no write.',
+    'The largest zxid wins, even 2.0, which is no write.',
   ],
   ['servers: 3', 'S3 create /a', 'S3 dies, and leaves a write unanswered.'],
   ['servers: 3; clients: {A: {}}', '', 'A has lost its connection, but not its session.'],

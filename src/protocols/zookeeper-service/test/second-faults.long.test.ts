@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { createTranslator } from '../../../engine/i18n/translator';
 import { perform } from '../../../engine/scenario/play';
+import { writtenOut } from '../../../engine/trace-formats/written-out';
 import { scriptOf } from '../../shared/test/script';
 import { linesIn, playFrom } from '../../shared/test/scripted-play';
 import { zookeeperEntry } from '../../zookeeper/entries';
@@ -17,7 +18,7 @@ function storyOf(setup: string, commands: string): Record<'english' | 'chinese' 
   const play = playFrom(perform(script).trace, script.entry.story);
   expect(checkPlay(play)).toEqual([]);
   const [english, chinese] = [createTranslator('en'), createTranslator('zh-CN')].map((t) =>
-    play.scenes.flatMap(({ claim: { says, because } }) => [t(says), because ? t(because) : '']),
+    play.scenes.flatMap(({ claim: { says, because } }) => [t(writtenOut(says)), because ? t(because) : '']),
   );
   return { english, chinese, lines: linesIn(play) };
 }

@@ -96,7 +96,7 @@ describe('the notes for a speaker', () => {
     expect(notedIn([player.getState()], createTranslator('en'), false).runs).toMatchObject([
       { question: { says, because: '' } },
     ]);
-    const question = { says, because: expect.stringContaining('S3 dies, Who leads?') };
+    const question = { says, because: expect.stringContaining('S3 dies, Election') };
     expect(noted(player).runs).toMatchObject([{ next: null, nextChapter: null, question }]);
   });
 });

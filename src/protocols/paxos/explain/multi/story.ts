@@ -61,6 +61,7 @@ import {
   type Server,
   stableOf,
 } from './cluster';
+import { elections } from './elections';
 import { logs } from './logs';
 import { lostValue, stepsDown } from './losses';
 import { receipts } from './receipts';
@@ -77,6 +78,7 @@ const plain: Story<MultiPaxos> = {
   ring: (server, { setup }) => ringOf(server, 'silence', say('ring.silence'), setup.config.patience[1]),
   claims,
   electionPart,
+  elections,
   keySentences: () => multiKeySentences,
   asides: ['givesUp', 'stepsDown', 'slotChosen', 'slotKnown', 'notLeader'],
   place,

@@ -6,6 +6,7 @@ import type { Raft } from '../../model/state';
 import { stateOf } from '../cluster';
 import { buttons, newValue } from './buttons';
 import { claims } from './claims';
+import { elections } from './elections';
 import { face, ring } from './face';
 import { fields } from './fields';
 import { electionPart, keySentences } from './key-sentences';
@@ -28,6 +29,7 @@ export const story: Story<Raft> = {
   terms: [say('term.term'), say('term.roles'), say('term.commitIndex')].map(wordTerm),
   fields,
   electionPart,
+  elections,
   keySentences: () => keySentences,
   asides: [
     'campaigns',

@@ -1,8 +1,10 @@
 import type { Ring } from '../../../../engine/contract/ring';
 import type { Story } from '../../../../engine/contract/story';
 import { wordTerm } from '../../../../engine/contract/word-term';
+import { worldAt } from '../../../../engine/kernel/run';
 import { nameIn, type Process, processOf, type Running, type World } from '../../../../engine/kernel/world';
 import { ringOf } from '../../../shared/ring';
+import { electionResult, elections } from '../../../zookeeper/explain/story/elections';
 import { ring as ensembleRing } from '../../../zookeeper/explain/story/face';
 import { logs } from '../../../zookeeper/explain/story/logs';
 import { story as ensemble } from '../../../zookeeper/explain/story/story';
@@ -33,6 +35,11 @@ export const story: Story<Service> = {
   ring,
   claims,
   electionPart,
+  elections: {
+    milestone: elections.milestone,
+    replaces: [...elections.replaces, 'serving', 'rejoins', 'connected.again'],
+    result: (past, win) => electionResult(serversIn(worldAt(past, win.step)), win),
+  },
   keySentences,
   changedVoteCause: (process, before, after) =>
     ensemble.changedVoteCause?.(process, serversIn(before), serversIn(after)),

@@ -43,7 +43,7 @@ export function whyLeaving(inquiry: Inquiry, id: ProcessId): readonly Finding[] 
 
 /** Why a server has the best vote of a running election. */
 export const whyWins = ({ world }: Inquiry, id: ProcessId): readonly Finding[] => [
-  found(say('claim.best', { name: id })),
+  found(say('claim.favourite', { name: id })),
   ...whyNoOther(world, id),
   general(countsLog(world) ? 'story.because.vote' : 'question.vote.byId'),
 ];

@@ -299,6 +299,7 @@ export function best(
     id > candidate && !voters.includes(id) && !isCut(world, id, candidate);
   const contest = contestIn(world, votes, winner, overtaken);
   return claimOf('best', candidate, values, {
+    says: { ...say('claim.best', values), listId: 'zookeeper.story.claim.favourite' },
     because:
       whyUnanswered(world, candidate) ??
       (voters.every((id) => isCut(world, id, candidate)) ? surprise('candidateCut', values) : null) ??

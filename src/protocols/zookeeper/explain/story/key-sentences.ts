@@ -1,5 +1,6 @@
 import type { ElectionPart, KeySentence, KeySentences } from '../../../../engine/contract/key-sentences';
 import type { Claim, StorySentence } from '../../../../engine/contract/story';
+import type { Facts } from '../../../../engine/kernel/protocol';
 import { sharedKeySentences } from '../../../shared/key-sentences';
 import type { ZooKeeperConfig } from '../../model/state';
 import { parseZxid, startsEpoch } from '../../model/zxid';
@@ -82,11 +83,14 @@ function byContest({ contest }: Claim): StorySentence | null {
   const text = contest.rows[criteria.indexOf('zxid')]?.winner ?? '';
   const zxid = by === 'zxid' ? parseZxid(text) : null;
   return zxid !== null && startsEpoch(zxid)
-    ? say('line.beatsAtEpochStart', { ...names, zxid: text })
-    : say('line.beats', { ...names, by });
+    ? rule('line.beatsAtEpochStart', { ...names, zxid: text })
+    : rule('line.beats', { ...names, by });
 }
 
-/** “S4 beats S3” and “A majority has voted for S4” can stay during the exchange of votes only while another server votes for S4. */
+/** The page states the rule, because a card can compare two other votes meanwhile. A report has no cards, so it names the two. */
+const rule = (id: string, values: Facts): StorySentence => ({ ...say(id, values), listId: `zookeeper.list.${id}` });
+
+/** The reason why S4 wins, and “A majority has voted for S4”, can stay during the exchange of votes only while another server votes for S4. */
 const isStillBacked = ({ kind, actor, contest, because }: Claim, { backed = [] }: WithFacts): boolean =>
   (contest !== null || kind === 'enough') && !because?.isUnusual && backed.some((id) => id === actor);
 

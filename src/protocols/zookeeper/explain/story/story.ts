@@ -5,6 +5,7 @@ import type { ZooKeeper } from '../../model/state';
 import { isLeaving, leaderKnownTo } from '../ensemble';
 import { buttons } from './buttons';
 import { changedVoteCause } from './changed-vote';
+import { elections } from './elections';
 import { face, ring } from './face';
 import { fields } from './fields';
 import { claimsWithJoins } from './join-claims';
@@ -29,6 +30,7 @@ export const story: Story<ZooKeeper> = {
   ring,
   claims: claimsWithJoins,
   electionPart,
+  elections,
   keySentences,
   asides: ['committed', 'silent', 'stranded', 'noticed', 'disconnects', 'stepsDown', 'givesUp', 'notServing'],
   changedVoteCause,

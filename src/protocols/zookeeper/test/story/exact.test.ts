@@ -35,7 +35,7 @@ describe('the exact words of the ZooKeeper story', () => {
     const values = { name: 'S4', epoch: 2 };
     const texts = ['claim.best', 'claim.sync.equal', 'because.sync.equal', 'claim.unknown', 'because.lostClient'];
     expect([...texts.map((id) => say(id, values)), { id: 'story.key.open', values }].map(chinese)).toEqual([
-      '目前 S4 最有资格，别人会改投它。',
+      '谁的票更好，就改投谁。',
       '已比对的服务器，日志都和 S4 一样。',
       '不用补日志，收到 NEWLEADER 后把 epoch 2 落盘就行。',
       '客户端不知道这次写入成功没有。',

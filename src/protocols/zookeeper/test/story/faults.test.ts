@@ -259,7 +259,7 @@ describe('the story of a ZooKeeper run with several faults', () => {
 
   it('does not ask who leads if one server has lost a leader that serves', () => {
     const said = toldIn(...observed, 'isolate S1', 'run 12s');
-    expect(said.slice(said.indexOf('S1 is cut off from the others.'))).toContain('S1 seeks a leader');
+    expect(said.slice(said.indexOf('S1 is cut off from the others.'))).toContain('Leader search');
   });
 
   it('says that a leader without a connection sends nothing', () => {

@@ -8,7 +8,7 @@ describe('the story of a ZooKeeper run in which answers are missing', () => {
 
   it('says that nobody can reach the winner, and ends with the conclusion', () => {
     const said = toldIn(...cut, 'run 40s');
-    const conclusion = ['Who leads?', 'No side has a majority, so no server can lead.', 'A leader needs three votes.'];
+    const conclusion = ['Election', 'No side has a majority, so no server can lead.', 'A leader needs three votes.'];
     const elected = said.indexOf('S5 is elected, but does not know it yet.');
     // The count changes nothing, so the conclusion returns after it.
     expect(said.slice(elected - 4, elected)).toEqual([
@@ -38,7 +38,7 @@ describe('the story of a ZooKeeper run in which answers are missing', () => {
     const said = toldIn(...paused, 'run 25s');
     expect(said.slice(-2)).toEqual([
       'S3 has the best vote so far, so others vote for it.',
-      'Some have not received this vote. It is sent again, but less and less often.',
+      'Some have not received the best vote. It is sent again, but less and less often.',
     ]);
   });
 

@@ -17,7 +17,7 @@ describe('the story of a leader that commits after it has lost its majority', ()
   it('does not take the old write for the first one of the new leader', () => {
     const said = toldIn(...paused);
     expect(said).toContain(committed);
-    expect(said).not.toContain('New leader’s first write');
+    expect(said).not.toContain('Broadcast');
   });
 
   it('says that the ACKs of dead servers still count', () => {

@@ -205,7 +205,7 @@ describe('the story of a ZooKeeper run', () => {
     const writes = ['a', 'b'].flatMap((name) => [`S1 create /${name}`, 'run settled']);
     const said = toldIn(...settled(3), 'crash S3', 'run settled', ...writes);
     const chapterOf = (name: string) => said[said.indexOf(`A client asks S1: create /${name}`) - 1];
-    expect([chapterOf('a'), chapterOf('b')]).toEqual(['New leader’s first write', 'More writes']);
+    expect([chapterOf('a'), chapterOf('b')]).toEqual(['Broadcast', 'More writes']);
   });
 
   it('says that a forwarded write waits at a cut', () => {

@@ -4,16 +4,17 @@ import { createTranslator } from '../../../../engine/i18n/translator';
 import { toArray } from '../../../../engine/kernel/vector';
 import { perform } from '../../../../engine/scenario/play';
 import { tell } from '../../../../engine/story/telling';
+import { writtenOut } from '../../../../engine/trace-formats/written-out';
 import { story } from '../../explain/story/story';
 import { toldRun } from './told-run';
 
 const translate = createTranslator('en');
 
-/** What the page says in a run of these commands, in English. All of it must be true. */
+/** The story of a run of these commands, written out in English. All of it must be true. */
 export function toldIn(...commands: readonly string[]): readonly string[] {
   const { trace } = perform(scriptOf(commands.join('\n'), 'test.txt'));
   expect(toldRun(trace).problems).toEqual([]);
   return toArray(tell(trace, story).scenes).flatMap(({ claim: { says, because, chapter } }) =>
-    [chapter, says, because].flatMap((each) => (each === null ? [] : [translate(each.id, each.values)])),
+    [chapter, writtenOut(says), because].flatMap((each) => (each === null ? [] : [translate(each.id, each.values)])),
   );
 }
