@@ -5,6 +5,7 @@ import { factsOfView } from '../../engine/story/view-facts';
 import { useIsCrashPanelOpen } from '../../state/page/crash-panel';
 import { useIsViewFull } from '../../state/page/full-view';
 import { usePresenting } from '../../state/page/talk/presenting';
+import { isIdle, isSteady } from '../../state/player/playback/cluster-status';
 import { isByHandNow } from '../../state/player/run/by-hand';
 import { usePlayer } from '../../state/player/use-player';
 import { useAsked } from '../caption/asking';
@@ -52,8 +53,9 @@ export function usePlayParts(page: PageMeasures): Parts {
   const isLaptop = page.kind === 'laptop';
   // Only a laptop has room for both an answer and the client.
   const client = usePlayer(({ entry, isWorkbench }) => offersClient(entry) && !isWorkbench) && (isLaptop || !isAsked);
+  const hasEndNote = usePlayer((state) => page.kind === 'phone' && isIdle(state) && !isSteady(state));
   const hasRead = usePlayer(({ entry }) => entry.story.buttons?.read !== undefined);
-  const ofPlay: Parts = { shortcuts: true, controls: 'buttons', isAsked, isByHand, hasRead };
+  const ofPlay: Parts = { shortcuts: true, controls: 'buttons', isAsked, isByHand, hasRead, hasEndNote };
   // An answer needs the room of the texts, and points at the stage.
   if (crashPoints !== undefined && !isFull && !(isSheet && isAsked))
     return { ...stageParts, ...ofPlay, summary: ofRun.summary, client, crashPoints, view: null };

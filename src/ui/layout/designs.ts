@@ -123,7 +123,7 @@ const handheld: Design = {
   ...phone,
   margin: 8,
   stage: { ...phone.stage, gap: 3, isHandheld: true },
-  heights: { caption: 0, claim: 52, reason: 46, verbs: 0, quorum: 32, view: 240 },
+  heights: { caption: 0, claim: 52, reason: 46, verbs: 0, quorum: 26, view: 240 },
   messages: { least: 96, usual: 160, most: 300 },
   controls: { ...phone.controls, menu: 48 },
   shortcuts: { ...phone.shortcuts, height: 48 },

@@ -6,6 +6,8 @@ export interface Parts {
   readonly claim?: boolean;
   /** The width in ems of a summary that replaces the reason. Its further lines take room from the messages. */
   readonly summary?: number | undefined;
+  /** Whether a note stays below the links, such as that messages get lost. */
+  readonly hasEndNote?: boolean;
   /** Whether a question of the user stands above the claim. */
   readonly isAsked?: boolean;
   /** Whether messages wait above the cards for a click. They then keep their room beside any view. */

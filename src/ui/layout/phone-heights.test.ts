@@ -43,12 +43,12 @@ it('gives up the arcs down to 96, then the tabs, more of the arcs, the reason, a
     const { boxes, handheld, stage } = play(390, height);
     return [boxes.messages.height, handheld.hasTabs, boxes.reason.height > 0, !stage.hidesDisks];
   };
-  expect([664, 620, 619, 560, 500, 486].map(shown)).toEqual([
-    [140, true, true, true],
+  expect([664, 614, 613, 560, 500, 480].map(shown)).toEqual([
+    [122, true, true, true],
     [96, true, true, true],
-    [135, false, true, true],
-    [76, false, true, true],
-    [62, false, false, true],
+    [111, false, true, true],
+    [82, false, true, true],
+    [68, false, false, true],
     [122, false, false, false],
   ]);
 });
@@ -62,6 +62,8 @@ it('has the order of a laptop, and no summary moves a card or a button', () => {
     expect(tops).toEqual(tops.toSorted((a, b) => a - b));
     const summed = play(360, height, { summary: 120 }).boxes;
     expect(summed.reason.height).toBeGreaterThan(boxes.reason.height);
+    const noted = play(360, height, { hasEndNote: true }).boxes;
+    expect([noted.reason.height - boxes.reason.height, noted.cards]).toEqual([24, boxes.cards]);
     expect([summed.cards, summed.shortcuts]).toEqual([boxes.cards, boxes.shortcuts]);
   }
 });

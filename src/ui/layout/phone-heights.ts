@@ -17,6 +17,8 @@ const bareClaim = 54;
 /** The title and each point take a row. With fewer than `leastRows` in sight, the disks give way. */
 const [pointRow, leastRows] = [40, 3];
 const clientGap = 4;
+/** A second line below the tally or the question. */
+const noteLine = 24;
 /** The tally's line stays beside a view only if the view keeps this much. */
 const roomyView = 280;
 /** In units of the font size. */
@@ -25,12 +27,13 @@ const summaryPitch = 1.12;
 /** Whether an upright box has room for the whole stage and a view. */
 export const isTablet = ({ width, height = 0 }: RunBox): boolean => width >= 520 && height >= 740;
 
-/** The heights of Play in one column. A summary takes room from the messages, so no text moves a card or a button. */
+/** The heights of Play in one column. A summary or a note takes room from the messages, so no text moves a card or a button. */
 export function uprightHeights(design: Design, parts: Parts, box: RunBox, summaryLines: number): Heights {
   const heights = steadyHeights(design, parts, box);
   const spare = Math.max(0, heights.messages - (parts.isByHand ? design.messages.least : lowMessages));
   const summary = Math.ceil(summaryLines * summaryPitch * design.fonts.summary);
-  const taken = heights.reason === 0 ? 0 : Math.min(spare, Math.max(0, summary - heights.reason));
+  const taken =
+    heights.reason === 0 ? 0 : Math.min(spare, Math.max(parts.hasEndNote ? noteLine : 0, summary - heights.reason));
   return { ...heights, reason: heights.reason + taken, messages: heights.messages - taken };
 }
 
@@ -83,7 +86,8 @@ function closedHeights(design: Design, parts: Parts, room: number): Heights {
   const whole: Heights = { ...withoutView(design, parts), messages: messages.least };
   const cuts = [{ controls: controls.menu }, { messages: lowMessages }, { reason: 0 }, { cards: stage.card.memory }];
   const fitting = reduced(whole, cuts, room);
-  if (!parts.isAsked) return grown(fitting, 'messages', room);
+  const withNote = grown(grown(fitting, 'messages', room, messages.least), 'quorum', room, whole.quorum + noteLine);
+  if (!parts.isAsked) return grown(withNote, 'messages', room);
   // An answer is longer than a reason. The client has left, so the scissors need a gap.
   return grown(
     { ...fitting, messages: Math.min(fitting.messages, Math.round(room / 7)), verbs: cardGap },
