@@ -1,4 +1,4 @@
-import { interpolateNumber, piecewise } from 'd3-interpolate';
+import { interpolateNumber } from 'd3-interpolate';
 import type { Measures } from '../layout/measures';
 import type { Box, Row } from './row';
 import { sizes } from './sizes';
@@ -67,11 +67,8 @@ function halfEllipse({ start, end, foot, height }: Readonly<Record<'start' | 'en
     return length;
   });
   // Equal angles are not equal distances, but a message must move evenly.
-  const angleAt = piecewise(
-    interpolateNumber,
-    distances.map((_, i) => Math.PI * placeAmong(distances, (length * i) / pieces)),
-  );
-  const distanceAt = piecewise(interpolateNumber, distances);
+  const angleAt = through(distances.map((_, i) => Math.PI * placeAmong(distances, (length * i) / pieces)));
+  const distanceAt = through(distances);
   const at = (share: number): Point => pointAt(angleAt(Math.min(Math.max(share, 0), 1)));
   const pair = ({ x, y }: Point): string => `${x.toFixed(2)} ${y.toFixed(2)}`;
   const arcTo = (share: number): string =>
@@ -93,3 +90,12 @@ function placeAmong(rising: readonly number[], value: number): number {
 }
 
 export const translateTo = ({ x, y }: Point): string => `translate(${x.toFixed(1)} ${y.toFixed(1)})`;
+
+/** Interpolates evenly spaced values from 0 to 1. D3's `piecewise` would bring its colour parser into the first download. */
+const through =
+  (values: readonly number[]) =>
+  (share: number): number => {
+    const place = share * (values.length - 1);
+    const i = Math.max(0, Math.min(values.length - 2, Math.floor(place)));
+    return interpolateNumber(values[i] ?? 0, values[i + 1] ?? 0)(place - i);
+  };
