@@ -32,7 +32,9 @@ test('a lecturer adds a range, watches its slowest election, returns, and export
   for (const key of ['ArrowDown', 'ArrowDown', 'ArrowRight', 'Enter']) await page.keyboard.press(key);
   await expect(page).toHaveTitle(new RegExp(`150–200 ms, run \\d+: ${time}`));
   await toEnd(page);
-  await expect(page.locator('.story').first()).toContainText(new RegExp(`Last outage:\\s*${time}`));
+  await expect(page.locator('.story').first()).toContainText(
+    new RegExp(`(Last outage:|Writes stopped for)\\s*${time}`),
+  );
   await page.goBack();
   await expect(slowest).toBeFocused();
   await expect(page.getByTestId('dot-chart')).toHaveAttribute('data-done', 'true', { timeout: 1 });

@@ -97,7 +97,7 @@ describe('the run of a tab', () => {
       get().play();
       const t = createTranslator(language);
       const headline = (state) => t(headlineScene(state).claim.says).toLowerCase();
-      const isInviting = (state) => /Your turn|轮到你了/.test(headline(state));
+      const isInviting = (state) => /your turn|轮到你了/.test(headline(state));
       const first = await watch(0.5);
       expect(mainButton(get())).toBeNull();
       expect(first + (await watch(30, isInviting))).toBeLessThan(6);

@@ -19,7 +19,7 @@ export function skyOf(state: PlayerState, measures: Measures, restsAt?: number, 
   const [clock, end, size] = [createClockSelector()(state), currentTrace(state).head.world, sizesOf(measures).message];
   let sky: Sky;
   function Stage() {
-    const { row } = useRow(world, places, run.telling.lanes, measures);
+    const row = useRow(world, places, run.telling.lanes, measures);
     sky = useSky({ world, run, clock, row, places, entry, chosen: -1, measures, end, restsAt, size });
     return null;
   }

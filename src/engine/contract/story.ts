@@ -145,6 +145,8 @@ export interface Claim<Kind extends string = string> {
   readonly cause?: Cause | undefined;
   /** Its reason is the cause of a timeout, so no key sentence may hide it. */
   readonly namesCause?: true;
+  /** Its reason says how long writes stopped, so the client does not repeat that. */
+  readonly namesOutage?: boolean;
   /** Its sentence leaves the receivers to the stage. A report names them, from `about`. */
   readonly omitsReceivers?: true;
   /** Whether it teaches the point of a run. */

@@ -39,7 +39,7 @@ export function electionEnd(
   const result = results.get(win) ?? elections.result(past, win);
   results.set(win, result);
   const old = world.processes.find((each) => each.status === 'up' && story.place(each, world).role === 'stale');
-  const values = { epoch: 'none', term: 'none', ballot: 'none', ...result.says.values };
+  const values = { epoch: 'none', ballot: 'none', ...result.says.values };
   const outage = outageOf(past, entry, telling);
   const isOwn = outage?.state === 'over' && outage.from < win.at && win.at <= outage.to;
   return {

@@ -62,8 +62,11 @@ export function lastClaim(end: StoryEnd, words: Words): Claim {
   const fates = only === undefined ? null : second ? fatesSentence('requests', news, words) : fateSentence(only, words);
   const election = electionEnd(past, entry, told, end.telling);
   if (election !== null) {
-    const because = joined([fates, election.because, election.outage], words);
-    if (because !== null) return reworded(told, 'standing', election.says, because);
+    const shown = fitting([fates, election.because, election.outage], words);
+    const [reason, more] = shown;
+    const namesOutage = shown.some((each) => each === election.outage);
+    if (reason)
+      return { ...reworded(told, 'standing', election.says, more ? both(reason, more) : reason), namesOutage };
   }
   const claim = standingClaim(end, wait, receipts, words);
   const isExplained = tellsWait(claim) || wait?.explains.includes(claim.kind);
@@ -71,12 +74,13 @@ export function lastClaim(end: StoryEnd, words: Words): Claim {
 }
 
 /** The first of these sentences, and the second if the line has room for it. */
-function joined(sentences: readonly (Sentence | null)[], words: Words): Sentence | null {
-  const [first, second] = sentences.filter((each) => each !== null);
-  if (first === undefined || second === undefined) return first ?? null;
-  const both = { ...say('both'), parts: { first, second } };
-  return widthOf(words(both)) <= longestReason ? both : first;
+function fitting(sentences: readonly (Sentence | null)[], words: Words): readonly Sentence[] {
+  const all = sentences.filter((each) => each !== null);
+  const [first, second] = all;
+  return all.slice(0, first && second && widthOf(words(both(first, second))) <= longestReason ? 2 : 1);
 }
+
+const both = (first: Sentence, second: Sentence): Sentence => ({ ...say('both'), parts: { first, second } });
 
 const tellsWait = ({ kind, goal }: Claim): boolean => kind === 'waiting' || goal === 'blocked';
 
@@ -113,11 +117,11 @@ function standingClaim(
   const standing = isMoved ? standingOf(past, story) : null;
   if (standing === null) return told;
   const reason = wait ? wait.claim.because : because;
-  const both = reason && { ...say('both'), parts: { first: says, second: reason } };
+  const longer = reason && both(says, reason);
   // A request has no full stop.
-  const fits = both !== null && kind !== 'act.request' && widthOf(words(both)) <= longestReason;
+  const fits = longer !== null && kind !== 'act.request' && widthOf(words(longer)) <= longestReason;
   const shorter = wait && act?.type !== 'request' ? reason : says;
-  return reworded(told, wait ? wait.claim.kind : 'standing', standing, fits ? both : shorter);
+  return reworded(told, wait ? wait.claim.kind : 'standing', standing, fits ? longer : shorter);
 }
 
 const widthOf = (text: string): number => text.replace(/[\u3000-\uffff]/g, '..').length;

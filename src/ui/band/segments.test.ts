@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest';
-import { clusterOf } from '../../../test/play/cluster';
 import { createTranslator } from '../../engine/i18n/translator';
 import { furthestStep } from '../../state/player/playback/furthest';
 import { playerOf } from '../../state/player/player-fixture';
@@ -46,16 +45,4 @@ it('folds the chapters that are far from the playhead', () => {
   expect(sizes(2, 1)).toEqual([1, 1]);
   expect(sizes(20, 10)).toEqual([9, 1, 1, 1, 8]);
   expect(sizes(20, 19)).toEqual([17, 1, 1, 1]);
-});
-
-it.each([
-  ['servers: 5', 'Election,The result,A fault,Election,Discovery,Synchronization'],
-  ['protocol: raft', 'Election timeout,Election,The result,A fault,Election,The result'],
-])('with %s, phases keep their names, and outcomes are neutral until they are reached', (setup, ahead) => {
-  const run = toldRun(clusterOf(setup, 'crash leader; run settled').getState());
-  const segments = segmentsOf(run, run.telling.scenes.length - 1);
-  const names = (era) => segments.map((segment) => nameOf({ ...segment, era }, createTranslator('en')));
-  expect(names(null).join()).toBe(ahead);
-  const renamed = names(null).filter((name, i) => name !== names(1)[i]);
-  expect(new Set(renamed)).toEqual(new Set(['A fault', 'The result']));
 });

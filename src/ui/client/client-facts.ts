@@ -37,13 +37,15 @@ interface Surroundings {
   readonly hasCards: boolean;
   /** Where the next request will go. Without it, the user can send none, and the wire follows the newest one. */
   readonly next?: ProcessId | null | undefined;
+  /** The reason below the headline names the outage. */
+  readonly isOutageTold?: boolean;
 }
 
 export function clientFacts(
   past: AnyTrace,
   entry: ProtocolEntry,
   telling: Telling,
-  { isAsking, hasCards, next }: Surroundings,
+  { isAsking, hasCards, next, isOutageTold }: Surroundings,
 ): ClientFacts {
   const { world } = past.head;
   const clients = world.processes.filter(({ kind }) => kind === 'client').map(({ id }) => id);
@@ -60,7 +62,7 @@ export function clientFacts(
     isInRow,
     server: endAt(wired),
     lastServer: last === wired ? null : endAt(last),
-    outage: isAsking ? null : outageOf(past, entry, telling),
+    outage: isAsking || isOutageTold ? null : outageOf(past, entry, telling),
   };
 }
 

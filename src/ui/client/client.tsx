@@ -5,6 +5,7 @@ import { nameIn } from '../../engine/kernel/world';
 import { currentTrace, runUpTo } from '../../engine/runs/selectors';
 import { mainButton } from '../../state/page/suggestion';
 import { wiredServer } from '../../state/player/acts/wired-server';
+import { headlineScene } from '../../state/player/story/played-run';
 import { usePlayer, useThrottledPlayer } from '../../state/player/use-player';
 import { ActButton } from '../actions/buttons/act-button';
 import { LiveText } from '../controls/live-text';
@@ -39,15 +40,16 @@ export function Client({ design }: { readonly design: ClientDesign }): JSX.Eleme
   const hasCards = parts.cards !== undefined;
   const next = usePlayer((state) => (parts.shortcuts ? wiredServer(state) : undefined));
   const hasChooser = parts.hasRead === true && design.write > 0;
+  const isOutageTold = usePlayer((state) => parts.claim === true && headlineScene(state)?.claim.namesOutage === true);
   const past = useMemo(() => runUpTo(trace, step), [trace, step]);
   const key = useMemo(
-    () => JSON.stringify(clientFacts(past, entry, telling, { isAsking, hasCards, next })),
-    [past, entry, telling, isAsking, hasCards, next],
+    () => JSON.stringify(clientFacts(past, entry, telling, { isAsking, hasCards, next, isOutageTold })),
+    [past, entry, telling, isAsking, hasCards, next, isOutageTold],
   );
   const facts = useMemo((): ClientFacts => JSON.parse(key), [key]);
   const { receipts, isInRow, outage } = facts;
   const { world } = past.head;
-  const { row } = useRow(world, placesIn(world, entry.story, stage), telling.lanes, stage);
+  const row = useRow(world, placesIn(world, entry.story, stage), telling.lanes, stage);
   const now = useThrottledPlayer(({ playhead }) => instant(outage?.state === 'running' ? Math.floor(playhead) : 0));
   const isCalm = useReducedMotion();
   const lines = receipts.map((each) => `${isInRow ? `${nameIn(world, each.target)} ` : ''}${describeReceipt(each, t)}`);

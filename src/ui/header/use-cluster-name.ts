@@ -32,10 +32,12 @@ export function useConditions(): string {
 /** "5 servers, slow network". */
 export function useClusterName(): string {
   const t = useWords();
-  return [useMembers(), useConditions()].filter(Boolean).join(t('story.cluster.comma'));
+  return listOf([useMembers(), useConditions()].filter(Boolean), t);
 }
 
 export const useIsShipped = (): boolean => usePlayer(({ scenario }) => 'group' in scenario.parts.fields);
 
-const listOf = (parts: readonly Sentence[], t: Translate): string =>
-  parts.map((part) => t(part)).join(t('story.cluster.comma'));
+const listOf = (parts: readonly (Sentence | string)[], t: Translate): string =>
+  parts
+    .map((part) => (typeof part === 'string' ? part : t(part)))
+    .reduce((first, second) => (first ? t('story.cluster.list', { first, second }) : second), '');

@@ -27,7 +27,7 @@ export function VariantLine(): JSX.Element | null {
   const { protocol, sizing } = usePlayer((state) => state.entry);
   const setup = usePlayer((state) => currentTrace(state).setup);
   const isNamed = useOpenTab()?.protocols[0] === protocol.id || !hasTabs;
-  const links = useStore(runLinks).filter(() => !isPhone);
+  const links = useStore(runLinks);
   const conditions = useConditions();
   const switches = (sizing?.switches ?? []).filter(({ isOn }) => isOn(setup)).map(({ labelId }) => t(labelId));
   const text = [isNamed ? '' : name, variant, ...switches, isPhone && conditions].filter(Boolean).join(' · ');
@@ -38,11 +38,12 @@ export function VariantLine(): JSX.Element | null {
     <div className="variant-line" style={belowBanner}>
       {text && <span data-testid="variant">{text}</span>}
       {isPhone && <ResetButton />}
-      {links.map(({ id, label, act }) => (
-        <Button key={id} kind="quiet" data-testid={id} onClick={() => act()}>
-          {label} <span aria-hidden="true">›</span>
-        </Button>
-      ))}
+      {!isPhone &&
+        links.map(({ id, label, act }) => (
+          <Button key={id} kind="quiet" data-testid={id} onClick={() => act()}>
+            {label} <span aria-hidden="true">›</span>
+          </Button>
+        ))}
     </div>
   );
 }

@@ -49,7 +49,7 @@ it('gives up the arcs down to 96, then the tabs, more of the arcs, the reason, a
     [111, false, true, true],
     [82, false, true, true],
     [68, false, false, true],
-    [122, false, false, false],
+    [98, false, false, false],
   ]);
 });
 

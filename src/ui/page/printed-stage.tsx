@@ -93,7 +93,7 @@ export function PrintedStage({
   const step = stepAt(trace, now);
   const world = worldOf(trace, step);
   const places = placesIn(world, story, measures);
-  const { row } = useRow(world, places, run.telling.lanes, measures);
+  const row = useRow(world, places, run.telling.lanes, measures);
   const { banner, top: skyTop, below } = useBannerInSky({ portrait, setup: trace.setup }, measures, row.top);
   const end = trace.head.world;
   const sky = useSky({

@@ -59,7 +59,7 @@ export function StoryStage({
   useForgetAct();
   const sizes = sizesOf(measures);
   const places = placesIn(world, story, measures);
-  const { row } = useRow(world, places, run.telling.lanes, measures);
+  const row = useRow(world, places, run.telling.lanes, measures);
   const rulesOff = useBannerInSky({ ...usePlayedRules(), settingsOff }, measures, row.top);
   const trace = currentTrace(stagePosition(player.getState()));
   const stage = { world, row, places, sizes, story, trace, measures };

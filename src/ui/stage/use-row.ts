@@ -8,12 +8,7 @@ import type { Measures } from '../layout/measures';
 import { type Row, rowOf, type Seat } from './row';
 
 /** Where the cards stand. It returns the same objects until a cut or a group changes. */
-export function useRow(
-  world: AnyWorld,
-  places: readonly Place[],
-  lanes: readonly Lane[],
-  measures: Measures,
-): { readonly row: Row } {
+export function useRow(world: AnyWorld, places: readonly Place[], lanes: readonly Lane[], measures: Measures): Row {
   // Messages would fly through the line at a cut that stops only one direction.
   const sides = sidesOf(world, 1);
   const present = places.map(({ group, kept }, i): Seat => {
@@ -23,8 +18,7 @@ export function useRow(
   const key = JSON.stringify(present);
   const seats = useMemo((): readonly Seat[] => JSON.parse(key), [key]);
   const isFull = useMemo(() => lanes.some(needsTwoLines), [lanes]);
-  const row = useMemo(() => rowOf(seats, measures, isFull), [seats, measures, isFull]);
-  return { row };
+  return useMemo(() => rowOf(seats, measures, isFull), [seats, measures, isFull]);
 }
 
 /** Whether the disk of a card ever holds much besides a log or a mark. All cards have the same height for the whole run. */

@@ -134,7 +134,7 @@ function Signs({ prompt: { input, by, arrives, options }, flight }: SignsProps):
   const world = usePlayer(worldAtPlayhead);
   const story = usePlayer(({ entry }) => entry.story);
   const places = world.processes.map((process) => story.place(process, world));
-  const { row } = useRow(world, places, useToldRun().telling.lanes, measures);
+  const row = useRow(world, places, useToldRun().telling.lanes, measures);
   const radius = measures.kind === 'phone' ? 15 : 21;
   return (
     <svg className="story-stage study-signs" viewBox={`0 0 ${measures.width} ${measures.height}`} aria-hidden="true">

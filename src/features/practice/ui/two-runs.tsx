@@ -82,7 +82,7 @@ function Run({ name, rule, result, entry, trace, steps, view }: RunProps): JSX.E
   const measures = layout.stage;
   const sizes = allSizes[measures.kind];
   const places = world.processes.map((process) => entry.story.place(process, world));
-  const { row } = useRow(world, places, noLanes, measures);
+  const row = useRow(world, places, noLanes, measures);
   const label = places.map((place, i) => describeCard(nameIn(world, row.boxes[i]?.id ?? 0), place, words)).join(' ');
   return (
     <section>
