@@ -127,7 +127,7 @@ it.each([
   [390, '1'],
 ])('shows an entry in flight like its block in a window that is %i wide', (width, label) => {
   const text = '---\nprotocol: raft\nservers: 3\n---\nrun settled\nleader set x 7\nrun 100us';
-  const inFlight = /data-type="AppendEntries".*?class="token-text"[^>]*>(.*?)</.exec(
+  const inFlight = /data-type="AppendEntries".*?>AppendEntries<.*?class="token-text"[^>]*>(.*?)</.exec(
     cardsOf(text, { width, height: 844 }),
   );
   expect(inFlight?.[1]).toBe(label);
@@ -186,7 +186,8 @@ it.each(['act.request', 'committed'])('spells out only the write that “%s” n
 
 it('shows the vote of a follower until it hears who has won', () => {
   const text = '---\nprotocol: raft\n---\nrun settled';
-  expect(cardsAt(text, 'votes')[3]).toMatch(/>votes<.*?token-vote.*?>S5</);
+  const alone = text.replace('run settled', 'run 1ms\ntimer S5 electionTimeout in 0ms\nrun settled');
+  expect(cardsAt(alone, 'votes').join()).toMatch(/>votes<.*?token-vote.*?>S5</);
   expect(cardsOf(text, { width: 1440, height: 900 })).not.toContain('>votes<');
   expect(cardsOf(`${text}\nisolate S4\nrestart S4`, { width: 1440, height: 900 })).not.toContain('>votes<');
   const died = text.replace('run settled', 'run until S4 sends Vote\ncrash S5\nrun 20ms');

@@ -109,7 +109,7 @@ describe('a client that joins', () => {
     const world = worldAt(currentTrace(get()), counted.step);
     expect(get().entry.story.tallies(world)).toMatchObject([{ enough: true, of: { values: { name: 'S4' } } }]);
     const { cause } = scenesAfter(get, step).findLast(({ claim }) => claim.kind === 'best').claim;
-    expect(cause.parts.slice(0, 3).map(({ shows }) => shows)).toEqual(['S4', '>', 'S3']);
+    expect(cause.lines.at(-1)).toEqual(['S4', '>', 'S3']);
   });
 
   it('starts at the moment that the live cluster has reached', async () => {
