@@ -33,6 +33,17 @@ export function lastingDelay<P extends ProtocolTypes>(wait: Wait<P>, waited: num
 export const usualDelay = <P extends ProtocolTypes>(wait: Wait<P>, waited: number): Delay | null =>
   delayBeyond(wait, waited, mean);
 
+/** Whether a rival would get the same answers sooner. Then the delay is not that of the whole cluster. */
+export function hasFasterRival<P extends ProtocolTypes>(wait: Wait<P>): boolean {
+  const { world, self, awaited } = wait;
+  if (awaited.range === undefined) return false;
+  const own = usualDelay(wait, 0)?.needs ?? 0;
+  return peersInReach(wait).some((rival) => {
+    const from = awaited.from.map((id) => (id === rival.id ? self.id : id));
+    return (usualDelay({ world, self: rival, awaited: { ...awaited, from } }, 0)?.needs ?? own) < own;
+  });
+}
+
 function delayBeyond<P extends ProtocolTypes>(
   wait: Wait<P>,
   timeout: number,

@@ -36,6 +36,8 @@ export interface Awaited<P extends ProtocolTypes> {
   isHeldBy?(peer: Process<P>): boolean;
   /** Why a peer says No. With `rival`, it has voted for another candidate. */
   refusalOf?(peer: Process<P>): 'rival' | 'other' | null;
+  /** Why even prompt answers would not have helped: another candidate has won, or the own log is too old. */
+  whyHopeless?(): 'taken' | 'outdated' | null;
   /** The range in milliseconds from which all rivals draw this timeout. */
   readonly range?: readonly [number, number] | undefined;
   /** Only if the timer spans exactly one question and its answer. With `writesFirst`, the question waits for the own disk. */

@@ -1,4 +1,4 @@
-import { lastingDelay } from '../contract/round-trips';
+import { hasFasterRival, lastingDelay } from '../contract/round-trips';
 import type { Story } from '../contract/story';
 import type { Awaited, Timeouts } from '../contract/timeouts';
 import { isByHand } from '../kernel/by-hand';
@@ -18,6 +18,9 @@ export interface ExplainedTimeout extends Pick<Awaited<ProtocolTypes>, 'what' | 
   /** In microseconds. */
   readonly waited: number;
   readonly evidence: Evidence;
+  /** It replaces an obstacle that came by chance, and made no difference. */
+  readonly hopeless: 'taken' | 'outdated' | null;
+  readonly hasFasterRival: boolean;
   /** Counted from 1 after each act. Waits that overlap the first one of a round belong to that round. */
   readonly round: number;
   readonly roundEndedAt: number;
@@ -72,8 +75,8 @@ function explained<P extends ProtocolTypes>(
   if (awaited === null) return null;
   const wait = { trace, step, world, self, since, awaited };
   const seen = evidenceFor(wait);
-  const lasting = lastingDelay(wait, step.at - since);
-  const evidence = lasting === null || isTimerMoved(wait) ? seen : lasting;
+  const lasting = isChangedMidway(wait) ? null : lastingDelay(wait, step.at - since);
+  const evidence = lasting ?? seen;
   if (evidence === null) return null;
   // Stored runs end after a number of rounds, so only a timeout with evidence in the trace can begin one.
   const isSameRound = seen === null || (previous !== null && since < previous.roundEndedAt);
@@ -85,12 +88,19 @@ function explained<P extends ProtocolTypes>(
     ticks: awaited.ticks,
     waited: step.at - since,
     evidence,
+    hopeless: lasting === null ? (awaited.whyHopeless?.() ?? null) : null,
+    hasFasterRival: hasFasterRival(wait),
     round: (previous?.round ?? 0) + (isSameRound ? 0 : 1),
     roundEndedAt: isSameRound ? (previous?.roundEndedAt ?? 0) : step.at,
   };
 }
 
-const isTimerMoved = <P extends ProtocolTypes>({ trace, step, self, since }: EndedWait<P>): boolean =>
+/** Whether an act has changed the timer, a clock, a link or a disk during the wait. Then their times describe only later rounds. */
+const isChangedMidway = <P extends ProtocolTypes>({ trace, step, self, since }: EndedWait<P>): boolean =>
   toArray(trace.interventions).some(
-    ({ act, at: when }) => act.type === 'timer' && act.process === self.id && since <= when && when <= step.at,
+    ({ act, at: when }) =>
+      when <= step.at &&
+      (act.type === 'timer' ? act.process === self.id && since <= when : timingActs.has(act.type) && since < when),
   );
+
+const timingActs: ReadonlySet<string> = new Set(['latency', 'slowLink', 'slowDisk', 'skew']);

@@ -60,7 +60,8 @@ function roundsClaim<P extends ProtocolTypes>(timeout: ExplainedTimeout, past: P
       round < mostRounds
         ? say('fires', namesIn(timeout, past))
         : say(`soFar.${story.timeouts?.lacks?.(past) ?? 'rest'}`, {}),
-    because: causeOf(timeout, past),
+    // A headline about the whole cluster does not say whose votes are late.
+    because: causeOf(timeout, past, round >= mostRounds && timeout.hasFasterRival),
     namesCause: true,
     chapter: say('chapter', {}),
     weight: 0,
@@ -73,9 +74,10 @@ function roundsClaim<P extends ProtocolTypes>(timeout: ExplainedTimeout, past: P
   };
 }
 
-function causeOf<P extends ProtocolTypes>(timeout: ExplainedTimeout, past: Past<P>): Sentence {
-  const { evidence, what, setting, ticks, waited } = timeout;
-  const values = { ...namesIn(timeout, past), what };
+function causeOf<P extends ProtocolTypes>(timeout: ExplainedTimeout, past: Past<P>, isOwn = false): Sentence {
+  const { evidence, what, setting, ticks, waited, hopeless } = timeout;
+  const values = { ...namesIn(timeout, past), what, ...(isOwn && { isOwn }) };
+  if (hopeless !== null) return say(hopeless, values);
   const [shortest, longest] = ('timeouts' in evidence && evidence.timeouts) || [waited, waited];
   const time = shortest === longest ? timeoutText(longest) : rangeText([Math.round(shortest), Math.round(longest)]);
   const limit = ticks ? { setting, isTicks: true, ticks: ticks.count, time: `${ticks.ms} ms` } : { setting, time };

@@ -59,8 +59,42 @@ describe('the story', () => {
       'votes-taken',
       'S3 tries again in term 2. | S3 could not win its last term: too many servers had voted for others.',
     ],
+    ['not-connected', 'A majority is joining S4 again. | Once enough of them have its log, it can commit writes.'],
+    [
+      'winner-counts',
+      'S3 is elected, but does not know it yet. | It waits a moment, in case a better vote is still on its way.',
+    ],
+    [
+      'one-far-candidate',
+      'So far, the cluster has no lasting leader. | The votes for S3 take about 1.61 s, longer than the election timeout of 150–300 ms.',
+    ],
+    ['old-log-and-loss', 'S3 keeps asking for votes, so far in vain. | The log of S3 is too old to win enough votes.'],
+    [
+      'already-won',
+      'S1 times out, although enough peers are running. | S1 could not win its last term: too many servers had voted for others.',
+    ],
+    [
+      'empty-snapshot',
+      'S3 has no write yet, and gets a snapshot. | Its last zxid is 0.0, and S5 cannot send a DIFF from there.',
+    ],
+    [
+      'cut-after-split',
+      'C is cut off from the others. | Before that, P1 had committed, but P2 and P3 had aborted, so 20 is missing.',
+    ],
   ])('of %s says: %s', (name, line) => {
     expect(runOf(name).claims.map(lineOf)).toContain(line);
+  });
+
+  it.each([
+    ['open-proposal', 'sends ACK again'],
+    ['open-proposal', 'reports the same last write'],
+    ['open-proposal', 'sends the missing write'],
+    ['one-far-candidate', 'the election timeout of 300–600 ms'],
+    ['votes-in-memory', 'It is too late'],
+    ['old-log-and-loss', 'S2 has caught up'],
+    ['already-won', 'S3 asks for votes too. | If they split the votes, nobody wins term 4'],
+  ])('of %s does not say: %s', (name, part) => {
+    expect(runOf(name).claims.map(lineOf).join('\n')).not.toContain(part);
   });
 
   it('gives every round one cause if none can succeed, and does not speak of split votes', () => {

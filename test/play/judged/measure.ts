@@ -1,6 +1,7 @@
 // Compares the times that a sentence names with the links, disks, timers and settings of its run.
 import { actorOf, worldAt } from '../../../src/engine/kernel/run';
 import { toArray } from '../../../src/engine/kernel/vector';
+import { lastPosition } from '../../../src/protocols/raft/model/log';
 import { idOf, judging } from './told-sentences';
 import { winsIn } from './winners';
 
@@ -104,6 +105,16 @@ function hasTooFewVotesLeft({ self, worlds: [started, ended] }) {
   return 2 * free.length <= ended.processes.length || `${free.length} could vote for it`;
 }
 
+/** The running servers that a candidate reaches, and whose logs are not newer than its own, are no majority. */
+function hasTooOldLog({ self, worlds: [, ended] }) {
+  const endOf = (each) => lastPosition((each.state?.context ?? each.disk).stable.log);
+  const own = endOf(processOf(ended, self));
+  const isNewer = ({ term, index }) => term > own.term || (term === own.term && index > own.index);
+  const isReached = ({ id, status }) => status === 'up' && !linkOf(ended, self, id).cut && !linkOf(ended, id, self).cut;
+  const willing = ended.processes.filter((each) => each.id === self || (isReached(each) && !isNewer(endOf(each))));
+  return 2 * willing.length <= ended.processes.length || `${willing.length} could vote for it`;
+}
+
 const namedRange = ({ from, to = from, unit = 'ms' }) => [from, to].map((end) => end * (unit === 's' ? 1000 : 1));
 const isElectionTimeout = ({ setup: { config } }, values) =>
   String(namedRange(values)) === String(config.electionTimeout) || `it is ${config.electionTimeout} ms`;
@@ -157,6 +168,7 @@ export const measured = {
   }),
   'timeouts.stalled': ofWait((wait, values, past) => (hasLoss(wait) ? quotesTimeout(wait, values, past) : 'no loss')),
   'timeouts.lost': ofWait(countsLosses),
+  'timeouts.outdated': ofWait(hasTooOldLog),
   'timeouts.taken': ofWait(hasTooFewVotesLeft),
   ...judging(
     ['timeouts.equal', 'timeouts.alike'],

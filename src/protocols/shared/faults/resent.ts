@@ -28,7 +28,6 @@ export function resentClaims<P extends ProtocolTypes>(
   const from = step && actorOf(step);
   if (step === undefined || from == null || step.occurrence.type === 'act') return [];
   const { world } = past.head;
-  const looksOf = (message: P['message']): string => JSON.stringify(tokens(message, world));
   const hasDrop = hasRecentDrop(past);
   for (const effect of step.effects) {
     if (effect.type !== 'send') continue;
@@ -36,8 +35,7 @@ export function resentClaims<P extends ProtocolTypes>(
     const isRepeated = repeats.includes(message.type);
     if (!(hasDrop || isRepeated) || !isInReach(world, from, to) || tokens(message, world).length === 0) continue;
     const lost = lostBefore(past, { from, to, message }, isRepeated);
-    if (lost === null || looksOf(lost) !== looksOf(message)) continue;
-    if (isRepeated && JSON.stringify(lost) !== JSON.stringify(message)) continue;
+    if (JSON.stringify(lost) !== JSON.stringify(message)) continue;
     const values = { name: nameIn(world, from), what: message.type };
     const isAnswer = isRepeated && wasAsked(past, { from, to, message }, questions);
     const says = isAnswer

@@ -1,5 +1,6 @@
 import type { Story } from '../../../../engine/contract/story';
 import type { ProcessId } from '../../../../engine/kernel/ids';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { general } from '../../../shared/story';
 import { type CommitProcess, isBlocked, participantOf } from '../../model/processes';
 import type { AtomicCommit } from '../../model/state';
@@ -82,6 +83,13 @@ export function claims(past: CommitPast): readonly Claim[] {
   return [
     ...brokenClaims(past, course).map((alarm) => ({ ...alarm, because: blindAnswer ?? alarm.because })),
     ...blockedClaims(past),
-    ...(damage === null ? newest : newest.map((each) => ({ ...each, because: damage, tone: 'broken' as const }))),
+    ...(damage === null ? newest : newest.map((each) => withDamage(each, damage, acts.includes(each)))),
   ];
 }
+
+/** Below an act, the damage must not read as its effect. */
+const withDamage = (claim: Claim, damage: Sentence, isEarlier: boolean): Claim => ({
+  ...claim,
+  because: isEarlier ? { ...damage, values: { ...damage.values, isEarlier } } : damage,
+  tone: 'broken',
+});

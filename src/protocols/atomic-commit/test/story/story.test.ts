@@ -268,9 +268,9 @@ describe('the story of a transaction', () => {
   });
 
   it.each([
-    ['start C', 'C is back, finds no decision, and aborts.'],
-    ['crash P2', 'P2 dies.'],
-  ])('still shows an old disagreement after the act %s', (act, says) => {
+    ['start C', 'C is back, finds no decision, and aborts.', 'P1 has committed, but P2 and P3 have aborted'],
+    ['crash P2', 'P2 dies.', 'Before that, P1 had committed, but P2 and P3 had aborted'],
+  ])('still shows an old disagreement after the act %s', (act, says, sides) => {
     const setup = '---\nprotocol: three-phase-commit\nconfig: {variant: book}\n---\nrun settled\nC transfer 10 from P1';
     const { trace } = commitPerformanceOf(
       `${setup}\nrun until C sends PreCommit\ncrash C\nrun settled\n${act}\nrun settled`,
@@ -279,7 +279,7 @@ describe('the story of a transaction', () => {
     expect([end?.tone, end && textOf(end.says), end?.because && textOf(end.because)]).toEqual([
       'broken',
       says,
-      'P1 has committed, but P2 and P3 have aborted, so 20 is missing.',
+      `${sides}, so 20 is missing.`,
     ]);
   });
 

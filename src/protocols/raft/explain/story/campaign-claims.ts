@@ -12,7 +12,7 @@ import type { Claim } from './kinds';
 import { areEnough, isDeaf, overviewOf, reachesMajority } from './overview';
 import { votedCause } from './refusal-causes';
 import { claimOf, say } from './say';
-import { aboutRemoved, futility, remedy, whyVain } from './situation';
+import { aboutRemoved, futility, remedy, split, whyVain } from './situation';
 import { whileCampaigns, whileLeads } from './stays-true';
 import { isTooSlow } from './timeouts';
 
@@ -87,17 +87,16 @@ function toldRival(world: World<Raft>, id: ProcessId, term: number): Claim | nul
   const values = { name: nameIn(world, id), term };
   const backersOf = (candidate: ProcessId): readonly ProcessId[] =>
     world.processes.flatMap((each) => {
-      const { term: newest, votedFor } = stableOf(each);
+      const { term: newest, votedFor } = each.disk.stable;
       return newest === term && votedFor === candidate ? each.id : [];
     });
   const winner = world.processes.find((each) => areEnough(membersOf(world, each.id), backersOf(each.id)));
   const isLate = winner !== undefined && isOneLeaderATerm(world);
+  const risk = split(world) === null ? unlessOff(world, 'rivals', values) : null;
   return claimOf('rivals', id, values, {
     about: about(id),
     staysTrue: whileCampaigns(id, term),
-    because: isLate
-      ? say('because.tooLate', { term, first: nameIn(world, winner.id) })
-      : unlessOff(world, 'rivals', values),
+    because: isLate ? say('because.tooLate', { term, first: nameIn(world, winner.id) }) : risk,
     cause: votedCause(world, id),
   });
 }

@@ -6,7 +6,7 @@ import { nameIn, processOf } from '../../../../engine/kernel/world';
 import { about } from '../../../shared/story';
 import { agreeAt, lastIndex, termAt } from '../../model/log';
 import type { RaftMessage } from '../../model/messages';
-import type { Raft } from '../../model/state';
+import type { Raft, RaftContext } from '../../model/state';
 import { contextOf, stableOf } from '../cluster';
 import type { Event } from './event';
 import type { Claim } from './kinds';
@@ -69,7 +69,7 @@ export function caughtUp({ past, step, world, actor }: Event, wasBehind: () => b
   // Without a fault, a voter that has entries of this leader is only one message behind.
   const isSmooth = toArray(past.interventions).every(({ act }) => act.type === 'request' || act.type === 'timer');
   const isInStep = isSmooth && message.previous.term === message.term && overviewOf(world).voters.includes(actor);
-  if (isLate(message)) return isInStep ? null : told('caughtUp');
+  if (isLate(message) && hasMissed({ past, step, world, actor }, own)) return isInStep ? null : told('caughtUp');
   // After a restart it may lack nothing, but it does not know what is committed.
   const { log } = leader.context.stable;
   const lackedNothing = [server, server?.earlier].every(
@@ -77,4 +77,13 @@ export function caughtUp({ past, step, world, actor }: Event, wasBehind: () => b
   );
   const before = lackedNothing ? contextOf(processOf(worldAt(past, step.index - 1), actor)) : null;
   return before !== null && before.commitIndex === before.stable.log.base.index ? told('lackedNothing') : null;
+}
+
+/** Whether the newest committed entry was committed without this server. A leader also repeats entries that have arrived. */
+function hasMissed({ past, actor }: Event, { commitIndex, stable }: RaftContext): boolean {
+  const commit = toArray(past.milestones).find(
+    ({ milestone, facts }) => milestone === 'committed' && Number(facts.index) >= commitIndex,
+  );
+  const server = commit && processOf(worldAt(past, commit.step), actor);
+  return server === undefined || !agreeAt(stableOf(server).log, stable.log, commitIndex);
 }

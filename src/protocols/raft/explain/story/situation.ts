@@ -180,7 +180,7 @@ function noSide(world: World<Raft>): Claim | null {
 }
 
 /** No candidate of the newest term can still get a majority: too many votes went to the others, or too many logs are newer. */
-function split(world: World<Raft>): Claim | null {
+export function split(world: World<Raft>): Claim | null {
   const term = Math.max(...world.processes.map(termOf));
   const rivals = world.processes.filter((each) => stateOf(each) === 'candidate' && termOf(each) === term);
   const lists = rivals.map(({ id }) => membersOf(world, id));

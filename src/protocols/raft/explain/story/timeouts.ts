@@ -1,4 +1,4 @@
-import { lastingDelay } from '../../../../engine/contract/round-trips';
+import { lastingDelay, peersInReach } from '../../../../engine/contract/round-trips';
 import type { Awaited, Timeouts } from '../../../../engine/contract/timeouts';
 import { isByHand } from '../../../../engine/kernel/by-hand';
 import { isRunning, processOf, type Running, type World } from '../../../../engine/kernel/world';
@@ -7,7 +7,7 @@ import { majority } from '../../../shared/quorum';
 import { isJoint } from '../../model/members';
 import type { RaftMessage } from '../../model/messages';
 import type { Raft } from '../../model/state';
-import { membersOf, type Server, stableOf, stateOf, termOf } from '../cluster';
+import { membersOf, type Server, stableOf, stateOf, termOf, wouldVote } from '../cluster';
 import { campaigning } from './key-sentences';
 import { receipts } from './receipts';
 
@@ -61,17 +61,28 @@ function votes(self: Running<Raft>, world: World<Raft>): Awaited<Raft> | null {
     if (!isPreVote && term >= stable.term && votedFor !== null && votedFor !== self.id) return 'rival';
     return role.type === 'candidate' && role.votes[peer.id] === false ? 'other' : null;
   }
-  return {
+  const need = majority(members.voters.length) - (members.voters.length - from.length);
+  function whyHopeless(): 'taken' | 'outdated' | null {
+    const peers = peersInReach({ world, self, awaited });
+    const isWon = peers.some((peer) => stateOf(peer) === 'leader' && termOf(peer) === stable.term);
+    if (isWon && peers.filter((peer) => refusalOf(peer) !== 'rival').length < need) return 'taken';
+    const election = isPreVote ? 'next' : 'current';
+    const willing = peers.filter((voter) => wouldVote(world, { voter, candidate: self }, election));
+    return willing.length < need ? 'outdated' : null;
+  }
+  const awaited: Awaited<Raft> = {
     what: 'votes',
     setting,
     from,
-    need: majority(members.voters.length) - (members.voters.length - from.length),
+    need,
     asks: ofTypes(isPreVote ? 'PreVote' : 'RequestVote'),
     awaits: (message) =>
       isPreVote ? message.type === 'PreVoteReply' : message.type === 'Vote' && message.term >= stable.term,
     needsDisk: !isPreVote,
     refusalOf,
+    whyHopeless,
     range: config.electionTimeout,
     round: { writesFirst: !isPreVote },
   };
+  return awaited;
 }

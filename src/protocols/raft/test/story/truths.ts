@@ -212,7 +212,7 @@ export const firstTruths: Readonly<Record<string, Truth>> = prefixed({
   'claim.committed': isNewCommit,
   'claim.older': isNewCommit,
   'because.tooLate': inWorld((world, { first, term }) => {
-    const votes = world.processes.map((each) => (isRunning(each) ? each.state.context : each.disk).stable);
+    const votes = world.processes.map(({ disk }) => disk.stable);
     const own = votes.filter((each) => each.term === term && each.votedFor === named(world, first)?.id);
     return 2 * own.length > votersIn(world).length;
   }),

@@ -47,8 +47,10 @@ export function electionClaim(past: Past<ZooKeeper>, isNewsOld?: IsNewsOld): Cla
   const overview = overviewOf(world);
   const lead = overview.leads.find(({ id, serves }) => !serves && id === overview.candidate);
   if (lead !== undefined) return establishing(past, lead, isNewsOld);
+  // The winner's final wait is no news by itself.
+  const isCounted = overview.candidate !== null && hasCounted(world, overview.candidate);
   return (
-    unledClaim(world, overview) ??
+    (isCounted ? null : unledClaim(world, overview)) ??
     whyNobodyCanLead(world, overview) ??
     awaitedClaim(world, overview) ??
     unawareClaim(world, overview, isNewsOld) ??
@@ -57,16 +59,18 @@ export function electionClaim(past: Past<ZooKeeper>, isNewsOld?: IsNewsOld): Cla
 }
 
 /**
- * Servers follow one that does not lead yet, because too few votes have reached it. If messages pass only in one direction, this lasts until
- * they give up.
+ * Servers follow one that does not lead yet, because the votes have reached it late or not at all. If messages pass only in one direction,
+ * this lasts until they give up.
  */
 function unledClaim(world: World<ZooKeeper>, { config, candidate }: Overview): Claim | null {
   const winner = candidate === null ? undefined : processOf(world, candidate);
-  if (winner?.status !== 'up' || placeOf(winner)?.state !== 'LOOKING' || hasCounted(world, winner.id)) return null;
+  if (winner?.status !== 'up' || placeOf(winner)?.state !== 'LOOKING') return null;
   const followers = votersUp(world).filter((id) => isChosenBy(world, id, winner.id));
   if (followers.length === 0 || !isQuorum(config, votersUp(world))) return null;
   const values = { leader: nameIn(world, winner.id) };
-  const because = whyUncounted(world, [winner.id]) ?? say('because.unled', values);
+  const because = hasCounted(world, winner.id)
+    ? say('because.counted', values)
+    : (whyUncounted(world, [winner.id]) ?? say('because.unled', values));
   return claimOf('unled', winner.id, values, { because, about: about(winner.id, ...followers) });
 }
 
@@ -188,7 +192,8 @@ function whatRemains({ processes }: World<ZooKeeper>): Sentence {
     : say('because.onNoDisk', { count: lost.length, zxid: shortZxid(first) });
 }
 
-function voting(past: Past<ZooKeeper>, { config, candidate, electors }: Overview, isNewsOld?: IsNewsOld): Claim | null {
+function voting(past: Past<ZooKeeper>, overview: Overview, isNewsOld?: IsNewsOld): Claim | null {
+  const { config, candidate, electors } = overview;
   const { world } = past.head;
   const chapter = say('chapter.whoLeads');
   const cast = electors.flatMap((id) => voteOf(processOf(world, id))?.leader ?? []);
@@ -200,7 +205,8 @@ function voting(past: Past<ZooKeeper>, { config, candidate, electors }: Overview
   if (candidate === null) return otherwise();
   const supporters = electors.filter((id) => voteOf(processOf(world, id))?.leader === candidate);
   const values = { name: nameIn(world, candidate) };
-  const favourite = (): Claim | null => best(world, electors, candidate, overtakenBy(past, candidate));
+  const favourite = (): Claim | null =>
+    unledClaim(world, overview) ?? best(world, electors, candidate, overtakenBy(past, candidate));
   // Once a server has counted the votes, the news says so. But a count is no news if another server still waits after an earlier one.
   if (isQuorum(config, supporters) && supporters.some((id) => hasCounted(world, id)))
     return (

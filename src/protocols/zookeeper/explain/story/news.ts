@@ -337,7 +337,7 @@ function silent({ past, step, world, actor }: Event, leader: ProcessId): Claim |
   });
 }
 
-/** A leader that could not commit has enough followers again. */
+/** A leader that could not commit has been chosen by enough servers again. They have yet to connect. */
 function regained({ past, step, world, actor }: Event): Claim | null {
   const { leader } = overviewOf(world);
   if (leader === null || !canCommit(world) || canCommit(worldAt(past, step.index - 1))) return null;

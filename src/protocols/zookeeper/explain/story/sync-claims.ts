@@ -79,9 +79,9 @@ export function foundLeaderLate(
 
 /** The most remarkable cases. */
 function claimsFor(past: Past<ZooKeeper>, lead: Lead, learners: readonly LearnerHandler[]): readonly Claim[] {
-  const best = Math.min(...learners.map((learner) => rank(lead, learner)));
+  const best = Math.min(...learners.map((learner) => rank(past, lead, learner)));
   return learners.flatMap((learner) => {
-    const told = rank(lead, learner) === best ? tell(past, lead, learner) : null;
+    const told = rank(past, lead, learner) === best ? tell(past, lead, learner) : null;
     if (told === null || !lead.serves) return told ?? [];
     return { ...told, rejoining: rejoiningWith(past, past.head.world, { leader: lead.id, learner: learner.sid }) };
   });
@@ -107,15 +107,15 @@ function isReceiving(world: World<ZooKeeper>, { sid, syncMode, connection }: Lea
 /** The ways to synchronize, the most remarkable first. */
 const ways = ['drop', 'replace', 'again', 'empty', 'snapshot', 'missing', 'equal'] as const;
 
-const rank = (lead: Lead, learner: LearnerHandler): number =>
-  mustDrop(lead, learner) ? 0 : ways.indexOf(wayOf(lead, learner));
+const rank = (past: Past<ZooKeeper>, lead: Lead, learner: LearnerHandler): number =>
+  mustDrop(lead, learner) ? 0 : ways.indexOf(wayOf(past, lead, learner));
 
 const mustDrop = ({ context }: Lead, { lastZxid }: LearnerHandler): boolean =>
   counterOf(lastZxid) > 0 && !hasWrite(context.stable.history, lastZxid);
 
-function wayOf(lead: Lead, learner: LearnerHandler): (typeof ways)[number] {
+function wayOf(past: Past<ZooKeeper>, lead: Lead, learner: LearnerHandler): (typeof ways)[number] {
   const { syncMode, lastZxid } = learner;
-  const { length } = missing(lead.context, lastZxid);
+  const { length } = missing(past, lead, learner);
   if (mustDrop(lead, learner)) return syncMode === 'SNAP' ? 'replace' : 'drop';
   // A follower that returns can be ahead of what its leader has committed. The leader sends those writes again.
   if (syncMode === 'TRUNC') return 'again';
@@ -124,9 +124,27 @@ function wayOf(lead: Lead, learner: LearnerHandler): (typeof ways)[number] {
   return length === 0 ? 'equal' : 'missing';
 }
 
-function missing({ stable: { history }, applied }: Lead['context'], lastZxid: Zxid) {
+function missing(past: Past<ZooKeeper>, lead: Lead, { sid, lastZxid }: LearnerHandler) {
+  const { history } = lead.context.stable;
+  const applied = appliedAtSync(past, lead, sid);
   const from = lowerBound(history, (txn) => txn.zxid > lastZxid);
   return { length: Math.max(0, applied - from), first: at(history, from)?.zxid ?? noZxid };
+}
+
+const appliedAfter = new WeakMap<Step<ZooKeeper>, number | undefined>();
+
+/** How many writes the leader had applied when it sent its log. Later ones reach the learner as proposals. */
+function appliedAtSync(past: Past<ZooKeeper>, { id, serves, context }: Lead, sid: ProcessId): number {
+  for (let index = past.steps.length - 1; serves && index >= 0; index--) {
+    const step = at(past.steps, index) as Step<ZooKeeper>;
+    const isSync = step.effects.some(
+      (each) => each.type === 'send' && each.to === sid && each.message.type === 'NEWLEADER',
+    );
+    if (!isSync || actorOf(step) !== id) continue;
+    if (!appliedAfter.has(step)) appliedAfter.set(step, contextOf(processOf(worldAt(past, index), id))?.applied);
+    return appliedAfter.get(step) ?? context.applied;
+  }
+  return context.applied;
 }
 
 /** The writes that a learner has dropped, or must drop because its leader does not have them. */
@@ -190,7 +208,7 @@ function tell(past: Past<ZooKeeper>, lead: Lead, handler: LearnerHandler): Claim
   const { role, context } = lead;
   const name = nameIn(world, lead.id);
   const learner = nameIn(world, sid);
-  const way = wayOf(lead, handler);
+  const way = wayOf(past, lead, handler);
   if (way === 'equal') {
     const logs = [logAt(world, sid), context.stable.history];
     const [theirs, own] = logs.map((log) => findWrite(log, lastZxid));
@@ -202,7 +220,7 @@ function tell(past: Past<ZooKeeper>, lead: Lead, handler: LearnerHandler): Claim
     // After disks were lost, equal zxids can have different contents.
     if (theirs !== undefined && own !== undefined && !isSame(theirs, own)) return null;
   }
-  if (way === 'equal' && role.serves) return hasAll(past, lead, { name, learner }, sid);
+  if (way === 'equal' && role.serves) return hasAll(past, lead, { name, learner }, handler);
   if (way === 'equal' && (isFirst(lead) || !areEqual(world, lead))) return null;
   // A leader with a hole in its committed log does not send all that is missing. Older writes come from its files.
   const hole = context.uncached.find((zxid) => zxid > lastZxid && zxid > syncInput(context, lastZxid).minCommitted);
@@ -211,7 +229,7 @@ function tell(past: Past<ZooKeeper>, lead: Lead, handler: LearnerHandler): Claim
   if (way === 'missing' && hasKeptWrite(past, lead.id)) return null;
   // After ZOOKEEPER-1549, a leader can cut off a write of an older epoch that it has itself. It does not send that again.
   if (way === 'again' && epochOf(lastZxid) !== role.epoch) return null;
-  const { length: count, first } = missing(context, lastZxid);
+  const { length: count, first } = missing(past, lead, handler);
   const zxid = shortZxid(way === 'missing' ? first : lastZxid);
   const drops = mustDrop(lead, handler);
   const lost = drops ? dropped(past, lead, handler) : null;
@@ -239,7 +257,8 @@ function tell(past: Past<ZooKeeper>, lead: Lead, handler: LearnerHandler): Claim
           ? 'drop'
           : usual;
   const rules: readonly Switch[] = hasDropped ? ['commit-before-apply'] : why === 'snapshot' ? wholeLog : [];
-  const text = why === 'snapshot' && lastZxid > noZxid && startsEpoch(lastZxid) ? 'epochStart' : why;
+  const isEpochStart = why === 'snapshot' && lastZxid > noZxid && startsEpoch(lastZxid);
+  const text = isEpochStart ? 'epochStart' : why === 'empty' ? 'snapshot' : why;
   const reason = say(`because.sync.${text}`, way === 'equal' ? { epoch: role.epoch } : { name, zxid, ...range });
   const fewer = lost && hasDropped && handler.syncMode === 'TRUNC' ? whyFewer(world, lead, sid, lost) : null;
   const actor = way === 'equal' ? null : way === 'missing' ? lead.id : sid;
@@ -260,8 +279,13 @@ const isOnlyInSnapshot = ({ stable: { history, files, snapshot } }: Lead['contex
   hasWrite(history, zxid) && lowerBound(history, (txn) => txn.zxid >= zxid) < (files[0]?.from ?? snapshot.length);
 
 /** A learner that returns has everything, but it must write that to its disk. If the disk is slow, this takes long. */
-const hasAll = ({ setup }: Past<ZooKeeper>, { id, context }: Lead, values: Facts, sid: ProcessId): Claim | null =>
-  context.stable.history.length === 0
+const hasAll = (
+  { setup }: Past<ZooKeeper>,
+  { id, context: { stable } }: Lead,
+  values: Facts,
+  { sid, lastZxid }: LearnerHandler,
+): Claim | null =>
+  stable.history.length === 0 || Number(last(stable.history)?.zxid) > lastZxid
     ? null
     : claimOf('sync.hasAll', sid, values, {
         because: restingOn(['forget-unsaved-snap', 'forget-unsaved-trunc'], setup, say('because.sync.hasAll', values)),

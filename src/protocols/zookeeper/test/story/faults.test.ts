@@ -73,7 +73,7 @@ describe('the story of a ZooKeeper run with several faults', () => {
     const back = ['start S1', 'start S2', 'start S3', 'run settled'];
     const written = ['---', 'servers: 5', 'seed: 9', '---', 'run settled', 'S1 create /a', 'run settled'];
     const said = toldIn(...written, ...wiped, ...back);
-    expect(said).toContain('A majority has joined S5 again.');
+    expect(said).toContain('A majority is joining S5 again.');
     expect(said.filter((sentence) => sentence === 'S3 restarts.')).toHaveLength(1);
   });
 

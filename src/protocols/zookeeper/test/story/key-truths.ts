@@ -180,7 +180,7 @@ const routineClaims =
 const routineReasons = `majority groups enoughLeft stillLeads cut heal.all heal.some heal.none heal.reach emptyDisk emptyLog logEnds
   logEndsBeforeEpoch epochStart sync.epochStart
   noticed silent votes vote tie paper notCounted counted elected promised fetched orders serves follows observes regained
-  sync.equal sync.hasAll sync.missing sync.empty sync.snapshot sync.inSnapshot
+  sync.equal sync.hasAll sync.missing sync.snapshot sync.inSnapshot
   proposes forwards proposed unheard several committed inEveryQuorum committedByGroups`;
 /** These only explain a surprise that the key sentence names. */
 const explanations = `cutOff left.quorumLost stranded disconnects misled sync.drop sync.dropped sync.newEpoch survives lost

@@ -160,7 +160,7 @@ export const lastingTruths: Readonly<Record<string, Truth>> = {
       const role = isRunning(server) ? server.state.context.role : null;
       return role?.type === 'learner' && role.leader === named(world, leader)?.id;
     });
-    return suffices(world, ids) && isFollowed && phase(world, leader) === 'looking gathering';
+    return suffices(world, ids) && isFollowed && phase(world, leader).startsWith('looking');
   },
   'zookeeper.story.claim.awaitsDisk': (world, { name, kind }) => {
     const others = voters(world).filter(({ id, status }) => status === 'up' && !isLeaving(world, nameIn(world, id)));
