@@ -54,7 +54,7 @@ it('says why the own vote of a new candidate does not count yet', () => {
   const notes = ['run until S1 candidate', 'run 5ms'].map(
     (wait) => story.tallies(played(start + wait).head.world)[0]?.note,
   );
-  expect(notes.map((note) => note && t(note))).toEqual(['S1 first writes its own vote to disk.', null]);
+  expect(notes.map((note) => note && t(note))).toEqual(['S1 first writes its own vote to disk.', 'Four are needed.']);
 });
 
 it('shows no server as knowing of a commit, if no leader has told it', () => {

@@ -35,7 +35,7 @@ describe('the story of a ZooKeeper run with leftovers of an earlier attempt', ()
 
   it('does not stay with the count of an earlier round while the others elect another server', () => {
     const said = toldIn(...three('seed: 19'), 'run settled', 'crash leader', 'start S3', ...restart);
-    expect(said).toContain('S2 has the best vote so far, so others vote for it.');
+    expect(said).toContain('S2 is elected, but does not know it yet.');
   });
 });
 
