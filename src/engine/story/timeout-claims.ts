@@ -60,8 +60,7 @@ function roundsClaim<P extends ProtocolTypes>(timeout: ExplainedTimeout, past: P
       round < mostRounds
         ? say('fires', namesIn(timeout, past))
         : say(`soFar.${story.timeouts?.lacks?.(past) ?? 'rest'}`, {}),
-    // A headline about the whole cluster does not say whose votes are late.
-    because: causeOf(timeout, past, round >= mostRounds && timeout.hasFasterRival),
+    because: causeOf(timeout, past, round >= mostRounds),
     namesCause: true,
     chapter: say('chapter', {}),
     weight: 0,
@@ -74,10 +73,12 @@ function roundsClaim<P extends ProtocolTypes>(timeout: ExplainedTimeout, past: P
   };
 }
 
-function causeOf<P extends ProtocolTypes>(timeout: ExplainedTimeout, past: Past<P>, isOwn = false): Sentence {
+/** Below a headline about the whole cluster, the handicap of one candidate must not read as the cause of it all. */
+function causeOf<P extends ProtocolTypes>(timeout: ExplainedTimeout, past: Past<P>, isOfCluster = false): Sentence {
   const { evidence, what, setting, ticks, waited, hopeless } = timeout;
+  const isOwn = isOfCluster && timeout.hasFasterRival;
   const values = { ...namesIn(timeout, past), what, ...(isOwn && { isOwn }) };
-  if (hopeless !== null) return say(hopeless, values);
+  if (hopeless !== null && !isOfCluster) return say(hopeless, values);
   const [shortest, longest] = ('timeouts' in evidence && evidence.timeouts) || [waited, waited];
   const time = shortest === longest ? timeoutText(longest) : rangeText([Math.round(shortest), Math.round(longest)]);
   const limit = ticks ? { setting, isTicks: true, ticks: ticks.count, time: `${ticks.ms} ms` } : { setting, time };

@@ -91,6 +91,7 @@ describe('the story', () => {
     ['open-proposal', 'sends the missing write'],
     ['one-far-candidate', 'the election timeout of 300–600 ms'],
     ['votes-in-memory', 'It is too late'],
+    ['already-won', 'no lasting leader. | The log of'],
     ['old-log-and-loss', 'S2 has caught up'],
     ['already-won', 'S3 asks for votes too. | If they split the votes, nobody wins term 4'],
   ])('of %s does not say: %s', (name, part) => {
