@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { createTranslator } from '../../../engine/i18n/translator';
+import { layoutOf } from '../../layout/layout-of';
 import { measure } from '../../layout/measures';
 import { dialOf, isUpright } from '../../stage/dial';
 import { rowOf } from '../../stage/row';
@@ -35,4 +36,18 @@ it.each([
 
 it('the narrowest cards have no Restart', () => {
   expect(restartBox(deadCard(25, phone), createTranslator('en'))).toBeNull();
+});
+
+const inLesson = (cards) => layoutOf({ box: { width: 820 }, kind: 'compact', parts: { messages: true, cards } }).stage;
+
+it('a card that is too low for the label has no Restart', () => {
+  expect(restartBox(deadCard(7, inLesson('whole')), createTranslator('en'))).toBeNull();
+});
+
+it('Restart does not cover a long ballot', () => {
+  const card = deadCard(5, inLesson('memory'));
+  const boxBeside = (era) =>
+    restartBox({ ...card, place: { life: 'down', kept: null }, face: { era } }, (text) => text);
+  expect(boxBeside('term 1')).not.toBeNull();
+  expect(boxBeside('promised 15')).toBeNull();
 });

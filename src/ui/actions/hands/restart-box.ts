@@ -13,7 +13,7 @@ export interface RestartBox extends Rectangle {
 /** A narrower button would be too hard to hit. The verbs of its card remain. */
 const leastWidth = 24;
 
-/** Where "Restart" stands on a dead card, clear of its name and of the word "dead". Null if it has no room. */
+/** Where "Restart" stands on a dead card, clear of its name and of its words. Null if it has no room. */
 export function restartBox(card: Shape, words: Translate): RestartBox | null {
   const { box, row, sizes, place, face } = card;
   const [dial, { bottom }] = [dialOf(card), memoryOf(card)];
@@ -24,12 +24,15 @@ export function restartBox(card: Shape, words: Translate): RestartBox | null {
     const height = Math.min(font * 2, bottom - y - (face.footer ? font * 1.5 : 3));
     const hasLabel = labelled <= box.width - 6;
     const width = Math.min(box.width - 6, hasLabel ? labelled + font : height * 1.3);
-    return width < leastWidth ? null : { x: middleOf(box) - width / 2, y, width, height, font, hasLabel };
+    const isTooSmall = width < leastWidth || height < font * 1.3;
+    return isTooSmall ? null : { x: middleOf(box) - width / 2, y, width, height, font, hasLabel };
   }
   const { left, room } = wordsRoomOf(card);
   const texts = [face.title ?? [], (place.kept === null && face.era) || []].flat();
   const wordFont = Math.min(sizes.words, room / 4.3);
-  const free = room - 3 - Math.max(0, ...texts.map((text) => textWidth(words(text), wordFont, true)));
+  const beside = room - Math.max(0, ...texts.map((text) => textWidth(words(text), wordFont, true)));
+  if (beside < leastWidth) return null;
+  const free = beside - 3;
   const hasLabel = labelled <= free;
   const width = Math.max(leastWidth, Math.min(free, hasLabel ? labelled + font / 2 : font * 2));
   return { x: left + room - width, y: dial.y - font, width, height: font * 2, font, hasLabel };
