@@ -30,6 +30,7 @@ import { shownTally } from '../stage/places-of';
 import { RulesOffBanner, useBannerInSky } from '../stage/rules-off';
 import { sizes as allSizes, type Sizes } from '../stage/sizes';
 import { StillCards } from '../stage/still-cards';
+import { LinkMarks } from '../stage/timing-marks';
 import { usePointed } from '../stage/use-pointed';
 import { useRow } from '../stage/use-row';
 import { useSky } from '../stage/use-sky';
@@ -169,6 +170,7 @@ export function PrintedStage({
       <Wires {...sky} />
       <BallotWays crowd={crowd} row={row} />
       <Tails large={large} crowd={crowd} heartbeats={heartbeats} now={now} />
+      <LinkMarks sky={sky} />
       <Dots flights={crowd} size={sizes.message} now={now} />
       <Messages large={large} heartbeats={heartbeats} now={now} size={sizes.message} />
       <Queues slots={slots} />

@@ -16,6 +16,7 @@ import { type Flight, flightsIn } from '../stage/flights';
 import { BallotWays, Dots, Messages, Tails } from '../stage/messages';
 import type { Row } from '../stage/row';
 import type { Sizes } from '../stage/sizes';
+import { LinkMarks } from '../stage/timing-marks';
 import { shownInstant, useFlight } from '../stage/use-flight';
 import { useFlightClock } from '../stage/use-flight-clock';
 import { useSky } from '../stage/use-sky';
@@ -60,6 +61,7 @@ export function Sky({ world, run, row, places, chosen, sizes, measures, restsAt,
         <g ref={tails}>
           <Tails large={large} crowd={crowd} heartbeats={heartbeats} now={now} />
         </g>
+        <LinkMarks sky={sky} />
       </svg>
       {isLargeCluster(places) && (
         <CrowdCanvas world={world} flights={painted} size={sizes.message} measures={measures} />

@@ -10,7 +10,6 @@ import { eraClass, Mark } from './mark';
 import { markOf } from './pill';
 import type { Row } from './row';
 import { sizes as allSizes } from './sizes';
-import { LinkMarks } from './timing-marks';
 import { type Point, translateTo, type Way } from './ways';
 
 interface CutsProps {
@@ -22,7 +21,7 @@ interface CutsProps {
 /** The cut that has the sign about the messages that wait. */
 export const signIn = ({ cuts }: Row): number | undefined => cuts[Math.floor((cuts.length - 1) / 2)];
 
-/** The changed links, the cuts, the messages that wait there, and a cross for each that gets lost. */
+/** The cuts, the messages that wait there, and a cross for each that gets lost. */
 export function Cuts({ held, losses, sky }: CutsProps): JSX.Element {
   const { row, measures } = sky;
   const sizes = allSizes[measures.kind];
@@ -36,7 +35,6 @@ export function Cuts({ held, losses, sky }: CutsProps): JSX.Element {
   const y = measures.sky.top + font * 0.78;
   return (
     <>
-      <LinkMarks sky={sky} />
       <path className="sky-broken" d={broken.map((way) => way.path(0, 0.5)).join('')} />
       {held.map(({ id, token, way, stopsAt }) => (
         <g key={id} className={eraClass(paintOf(token))} data-held>
