@@ -1,10 +1,12 @@
 import { expect, it } from 'vitest';
 import { createTranslator } from '../../src/engine/i18n/translator';
+import { toArray } from '../../src/engine/kernel/vector';
 import { phrasesIn } from '../../src/engine/lessons/blocks';
 import { performShipped } from '../../src/engine/lessons/perform-lesson';
 import { isAsking, stretchOf } from '../../src/engine/lessons/position';
 import { stopStage } from '../../src/features/course/ui/picture/stop-stage';
 import { stretchPlayer } from '../../src/features/course/ui/picture/stretch-player';
+import { termsIn } from '../../src/features/course/ui/picture/view-of';
 import { worded } from '../../src/features/practice/model/exercise';
 import { library } from '../../src/features/search/model/shipped-fixture';
 import { sealedPlayer } from '../../src/state/page/study-player';
@@ -31,6 +33,15 @@ function unlabelledIn(text, sky, now) {
   return [...new Set(crowd.flatMap((flight) => quotedIn(text, flight)))].filter((word) => !shown.includes(word));
 }
 
+/** The messages in bold that fly during a stretch, but never with their name. */
+function unnamedIn(terms, { run, labelOf }, { from, to }) {
+  const flights = toArray(run.telling.flights).filter(({ sentAt, at }) => from < at && sentAt <= to);
+  return terms.filter((term) => {
+    const copies = flights.filter(({ tokens }) => tokens[0]?.name === term);
+    return copies.length > 0 && !copies.some(({ id }) => labelOf(id)?.look === 'pill');
+  });
+}
+
 it.each(library.lessons.map((lesson) => [lesson.id, lesson]))('%s labels the messages that it names', (_, lesson) => {
   const missing = performShipped(lesson, library).stops.flatMap((stop) => {
     const { headline, blocks, choices, afterwards } = stop.texts.en;
@@ -41,10 +52,14 @@ it.each(library.lessons.map((lesson) => [lesson.id, lesson]))('%s labels the mes
       const phrases = [...phrasesIn(blocks), ...choices.flat(), ...(isTurned ? phrasesIn(afterwards) : [])];
       const text = [headline, ...phrases.map((phrase) => phrase.text)].join(' ');
       const stretch = stretchOf(stop, isTurned);
-      const state = stretchPlayer(stretch, isAsking(stop, isTurned), manner).getState();
+      const isSealed = isAsking(stop, isTurned);
+      const state = stretchPlayer(stretch, isSealed, manner).getState();
+      const terms = termsIn(stop.texts.en, !isSealed);
       return ['laptop', 'projector', 'phone'].flatMap((kind) => {
-        const sky = skyOf(state, layoutOf(stopStage(kind, content)).stage, stretch.to, isAsking(stop, isTurned));
-        return unlabelledIn(text, sky, stretch.to).map((word) => `${stop.id} on a ${kind}: ${word}`);
+        const sky = skyOf(state, layoutOf(stopStage(kind, content)).stage, stretch.to, isSealed, terms);
+        return [...unlabelledIn(text, sky, stretch.to), ...unnamedIn(terms, sky, stretch)].map(
+          (word) => `${stop.id} on a ${kind}: ${word}`,
+        );
       });
     });
   });

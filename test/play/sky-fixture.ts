@@ -10,10 +10,10 @@ import { IsAsking } from '../../src/ui/stage/ring';
 import { sizesOf } from '../../src/ui/stage/sizes';
 import { createClockSelector } from '../../src/ui/stage/use-flight-clock';
 import { useRow } from '../../src/ui/stage/use-row';
-import { useSky } from '../../src/ui/stage/use-sky';
+import { Terms, useSky } from '../../src/ui/stage/use-sky';
 
 /** The sky at the playhead, from the hooks of the stage. */
-export function skyOf(state: PlayerState, measures: Measures, restsAt?: number, isAsking = false): Sky {
+export function skyOf(state: PlayerState, measures: Measures, restsAt?: number, isAsking = false, terms = []): Sky {
   const [world, run, { entry }] = [worldAtPlayhead(state), playedRun(state), state];
   const places = placesIn(world, entry.story, measures);
   const [clock, end, size] = [createClockSelector()(state), currentTrace(state).head.world, sizesOf(measures).message];
@@ -23,6 +23,8 @@ export function skyOf(state: PlayerState, measures: Measures, restsAt?: number, 
     sky = useSky({ world, run, clock, row, places, entry, chosen: -1, measures, end, restsAt, size });
     return null;
   }
-  renderToStaticMarkup(createElement(IsAsking, { value: isAsking }, createElement(Stage)));
+  renderToStaticMarkup(
+    createElement(IsAsking, { value: isAsking }, createElement(Terms, { value: terms }, createElement(Stage))),
+  );
   return sky;
 }

@@ -8,7 +8,17 @@ interface Weighed extends Pick<Candidate, 'weight' | 'text' | 'isNews'> {
 }
 
 /** Each reason for a label outweighs all that follow it. */
-const weights = { named: 128, atRest: 64, decides: 32, bothEnds: 16, switches: 8, sender: 4, changes: 2, final: 1 };
+const weights = {
+  term: 256,
+  named: 128,
+  atRest: 64,
+  decides: 32,
+  bothEnds: 16,
+  switches: 8,
+  sender: 4,
+  changes: 2,
+  final: 1,
+};
 
 /** In a larger burst, the neighbours of a message that a sentence singles out are only a crowd. */
 const smallBurst = 20;
@@ -17,6 +27,7 @@ const smallBurst = 20;
 export function weighing(
   telling: Telling,
   isAtRest: (flight: Flight) => boolean,
+  terms: readonly string[],
 ): (burst: readonly Flight[]) => readonly Weighed[] {
   const subjects = [...slice(telling.scenes)].map(({ claim }) =>
     claim.about.flatMap((subject) => (subject.type === 'message' ? subject.id : [])),
@@ -33,6 +44,7 @@ export function weighing(
       const vote = voteWon(telling, flight);
       const ends = isIdle ? 0 : endsSpokenOf(telling, flight);
       const weight =
+        weights.term * Number(terms.includes(tokens[0]?.name ?? '')) +
         weights.named * Number(named.has(id)) +
         weights.atRest * Number(isAtRest(flight)) +
         weights.decides * Number(vote === 'last') +
@@ -40,7 +52,8 @@ export function weighing(
         weights.switches * Number(vote !== null) +
         weights.sender * Number(ends === 1) +
         weights.changes * Number(changed) +
-        weights.final * Number(!isIdle && tokens[0]?.final);
+        // At rest, a COMMIT must not take the label of the late proposals before it.
+        weights.final * Number(!isIdle && !isAtRest(flight) && tokens[0]?.final);
       if (isIdle && weight === 0 && !keepsIdle) return [];
       const text = tokens.map(({ name, form, label }) => `${name} ${form} ${label}`).join();
       // Each copy of the winning vote changes a card of its own. But a text needs every kind of message more than a copy.

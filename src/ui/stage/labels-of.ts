@@ -24,6 +24,8 @@ export interface LabelledRun
   readonly end: AnyWorld;
   /** The instant at which a lesson rests while its text is read. */
   readonly restsAt?: number | undefined;
+  /** The terms that this text introduces. Some are the names of messages. */
+  readonly terms: readonly string[];
   /** Whether it is the run of an open question, which never passes its end. */
   readonly isAsking: boolean;
   /** For each sender and receiver, whether their link is cut. */
@@ -46,7 +48,7 @@ export function labelsOf(stage: LabelledRun): LabelOf {
   );
   const isAtRest = ({ id, sentAt, at }: ToldFlight): boolean =>
     !known.has(id) || (restsAt !== undefined && sentAt <= restsAt && restsAt <= at);
-  const weigh = weighing(telling, isAtRest);
+  const weigh = weighing(telling, isAtRest, stage.terms);
   const labelsIn = oncePer((burst: readonly ToldFlight[]) =>
     chooseLabels(
       weigh(burst).map(({ flight, ...weighed }) => {

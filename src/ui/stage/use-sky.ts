@@ -1,4 +1,4 @@
-import { use, useMemo } from 'react';
+import { type Context, createContext, use, useMemo } from 'react';
 import type { Place } from '../../engine/contract/story';
 import { useWords } from '../../engine/i18n/use-words';
 import type { Sky } from './flights';
@@ -11,11 +11,15 @@ interface Stage extends Omit<Sky, 'wires' | 'wayOf' | 'labelOf' | 'words'>, Pick
   readonly places: readonly Place[];
 }
 
+/** The terms that a text beside the stage introduces. A message with such a name gets its label first. */
+export const Terms: Context<readonly string[]> = createContext<readonly string[]>([]);
+
 /** The wires, the ways and the labels of messages. The page and its still pictures both draw from this. */
 export function useSky({ places, end, restsAt, ...stage }: Stage): Sky {
   const { world, run, clock, row, entry, measures, size } = stage;
   const words = useWords();
   const isAsking = use(IsAsking);
+  const terms = use(Terms);
   const wayOf = useMemo(() => waysOver(row, measures), [row, measures]);
   const cuts = JSON.stringify(world.links.map((links) => links.map(({ cut }) => cut)));
   const labelOf = useMemo(
@@ -30,11 +34,12 @@ export function useSky({ places, end, restsAt, ...stage }: Stage): Sky {
         size,
         end,
         restsAt,
+        terms,
         isAsking,
         words,
         cuts: JSON.parse(cuts),
       }),
-    [run, clock, row, entry, wayOf, measures, size, end, restsAt, isAsking, words, cuts],
+    [run, clock, row, entry, wayOf, measures, size, end, restsAt, terms, isAsking, words, cuts],
   );
   return { ...stage, words, wayOf, labelOf, wires: wiresIn(stage, entry.story, places) };
 }

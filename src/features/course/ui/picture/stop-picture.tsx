@@ -27,6 +27,7 @@ import { shownTally } from '../../../../ui/stage/places-of';
 import { ProcessButton } from '../../../../ui/stage/process-button';
 import { IsAsking } from '../../../../ui/stage/ring';
 import { RulesOffLine } from '../../../../ui/stage/rules-off';
+import { Terms } from '../../../../ui/stage/use-sky';
 import { NameVerbs } from './name-verbs';
 import { StopHeadline } from './stop-headline';
 import { type StageRoom, stopStage } from './stop-stage';
@@ -34,7 +35,7 @@ import { StopView } from './stop-view';
 import { StretchControls } from './stretch-controls';
 import { progressIn } from './stretch-player';
 import { useCardsSwitch } from './use-cards-switch';
-import { pictureFor, quotesIn, viewBelow, viewIn, viewOf } from './view-of';
+import { pictureFor, quotesIn, termsIn, viewBelow, viewIn, viewOf } from './view-of';
 import './picture.css';
 
 export interface StopPictureProps {
@@ -105,10 +106,9 @@ function RunPicture({
     cardsSwitch.turnOff();
     reset();
   };
-  const text = textOf(
-    stop,
-    usePage((page) => page.language),
-  );
+  const language = usePage((page) => page.language);
+  const text = useMemo(() => textOf(stop, language), [stop, language]);
+  const terms = useMemo(() => termsIn(text, !isSealed), [text, isSealed]);
   const isOwnRun = usePlayer((state) => stop.kind === 'try' || progressIn(stretch, state) === 'own');
   const element = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
@@ -148,7 +148,9 @@ function RunPicture({
         {!hidesStage && (
           <div className="stop-stage">
             <IsAsking value={isSealed}>
-              <RunFrame layout={layout} isInFlow stage={{ isNumbered: true, restsAt: stretch.to, settingsOff }} />
+              <Terms value={terms}>
+                <RunFrame layout={layout} isInFlow stage={{ isNumbered: true, restsAt: stretch.to, settingsOff }} />
+              </Terms>
             </IsAsking>
           </div>
         )}

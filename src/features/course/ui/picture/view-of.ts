@@ -1,5 +1,6 @@
 import type { ProtocolEntry } from '../../../../engine/contract/entry';
 import { phrasesIn } from '../../../../engine/lessons/blocks';
+import type { Phrase } from '../../../../engine/lessons/lesson';
 import type { Picture } from '../../../../engine/lessons/staging';
 import type { StopText } from '../../../../engine/lessons/stop-text';
 import { sheetNameIn, viewNameIn } from '../../../../engine/story/named-view';
@@ -29,8 +30,17 @@ export function pictureFor(entry: ProtocolEntry, picture: Picture, isSealed = fa
 }
 
 /** What the reader can see in backticks. */
-export function quotesIn({ blocks, choices, afterwards }: StopText, isRevealed: boolean): readonly string[] {
+export const quotesIn = (text: StopText, isRevealed: boolean): readonly string[] => inStyle('code', text, isRevealed);
+
+/** What the reader can see in bold. */
+export const termsIn = (text: StopText, isRevealed: boolean): readonly string[] => inStyle('strong', text, isRevealed);
+
+function inStyle(
+  wanted: Phrase['style'],
+  { blocks, choices, afterwards }: StopText,
+  isRevealed: boolean,
+): readonly string[] {
   return [...phrasesIn(blocks), ...choices.flat(), ...(isRevealed ? phrasesIn(afterwards) : [])]
-    .filter(({ style }) => style === 'code')
+    .filter(({ style }) => style === wanted)
     .map(({ text }) => text);
 }
