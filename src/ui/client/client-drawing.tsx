@@ -41,7 +41,7 @@ export function ClientDrawing({
   const drop = isInRow ? Math.max(0, design.font - design.line.top) : 0;
   const heard = receipts.at(-1)?.heard;
   const isOpen = heard === 'waiting' || (heard === 'noAnswer' && lastServer?.isDown === true);
-  const wireTo = ({ id, isDown }: WireEnd, hasNewest: boolean): JSX.Element | null => {
+  const wireTo = ({ id, isDown, isShort }: WireEnd, hasNewest: boolean): JSX.Element | null => {
     const card = cards.find((each) => each.id === id);
     if (card === undefined) return null;
     const x = middleOf(card);
@@ -51,7 +51,7 @@ export function ClientDrawing({
           x: Math.abs(x - plug) < 1.5 * design.font ? x : plug,
           y: box.top + design.line.top + 0.3 * design.font,
         }}
-        to={{ x, y: foot }}
+        to={{ x, y: isShort ? row.foot * rowZoom : foot }}
         level={box.top + design.wire}
         isDown={isDown}
         hasNewest={hasNewest}

@@ -3,8 +3,9 @@ import type { Receipt } from '../../engine/contract/receipt';
 import { lifeOf } from '../../engine/contract/story';
 import type { Translate } from '../../engine/i18n/translator';
 import type { Instant, ProcessId } from '../../engine/kernel/ids';
-import { processOf } from '../../engine/kernel/world';
+import { positionOf, processOf } from '../../engine/kernel/world';
 import type { AnyTrace } from '../../engine/runs/any-trace';
+import { facesIn } from '../../engine/story/faces-in';
 import { type Outage, outageOf, outageText } from '../../engine/story/outage';
 import { answerDetail, heardText, lastCallOf, lastReceipts, tagOf } from '../../engine/story/receipts';
 import type { Telling } from '../../engine/story/telling';
@@ -12,6 +13,8 @@ import type { Telling } from '../../engine/story/telling';
 export interface WireEnd {
   readonly id: ProcessId;
   readonly isDown: boolean;
+  /** Its card has neither a disk nor a footer, so it can end above the others. */
+  readonly isShort: boolean;
 }
 
 /** All that the client shows at one step. */
@@ -55,7 +58,11 @@ export function clientFacts(
   const wired = next === undefined ? (last ?? entry.story.buttons?.leader(world) ?? null) : next;
   const endAt = (id: ProcessId | null): WireEnd | null => {
     const server = id === null || isInRow || !hasCards ? undefined : processOf(world, id);
-    return server === undefined ? null : { id: server.id, isDown: ['down', 'off'].includes(lifeOf(server)) };
+    if (server === undefined) return null;
+    const isShort =
+      entry.story.place(server, world).kept === null &&
+      !facesIn(world, entry.story, past)[positionOf(world, server.id)]?.footer;
+    return { id: server.id, isDown: ['down', 'off'].includes(lifeOf(server)), isShort };
   };
   return {
     receipts: isAsking ? receipts.map((receipt) => ({ ...receipt, fate: null })) : receipts,

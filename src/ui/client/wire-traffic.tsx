@@ -59,10 +59,14 @@ export function WireTraffic({ receipts, font }: WireTrafficProps): JSX.Element |
 
 /** The pill fades in and out during this share of its trip. */
 const fadingShare = 0.1;
+/** It stays this far inside the page, even where the wire is nearer to the edge. */
+const edgeGap = 2;
 
 /** Moves the pill along the wire, and calls `arrive` at its end. */
 function motionOf(pill: SVGGElement, { isAnswer }: Trip, arrive: () => void): Motion {
   const wire = select(pill.ownerSVGElement).select<SVGPathElement>('.client-wire').node();
+  const reach = pill.getBBox().width / 2 + edgeGap;
+  const pageWidth = pill.ownerSVGElement?.viewBox.baseVal.width ?? 0;
   let share = 0;
   return (elapsedMs) => {
     share += elapsedMs / tripMs;
@@ -70,8 +74,9 @@ function motionOf(pill: SVGGElement, { isAnswer }: Trip, arrive: () => void): Mo
       arrive();
       return false;
     }
+    const { x, y } = wire.getPointAtLength((isAnswer ? 1 - share : share) * wire.getTotalLength());
     select(pill)
-      .attr('transform', translateTo(wire.getPointAtLength((isAnswer ? 1 - share : share) * wire.getTotalLength())))
+      .attr('transform', translateTo({ x: Math.max(reach, Math.min(x, pageWidth - reach)), y }))
       .attr('opacity', Math.min(1, share / fadingShare, (1 - share) / fadingShare));
     return true;
   };

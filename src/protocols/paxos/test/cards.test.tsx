@@ -12,9 +12,11 @@ import { createPage } from '../../../state/page/create-page';
 import { playerOf, stillClock } from '../../../state/player/player-fixture';
 import { toldRun } from '../../../state/player/story/told-run';
 import { compactMeasures } from '../../../ui/layout/layout-fixture';
+import { layoutOf } from '../../../ui/layout/layout-of';
 import { type Measures, measure } from '../../../ui/layout/measures';
 import { MeasuresContext } from '../../../ui/layout/use-story';
 import { markupIn } from '../../../ui/page/page-fixture';
+import { RunFrame } from '../../../ui/page/run-frame';
 import { StoryStage } from '../../../ui/page/story-stage';
 import { PrintedTime } from '../../../ui/views/time/printed-time';
 import { entries } from '../entries';
@@ -128,4 +130,13 @@ it('does not say that a proposer proposes while it backs off', () => {
   const amber = lanes.flatMap(({ spans }) => toArray(spans)).filter(({ place }) => place.role === 'looking');
   expect(amber.length).toBeGreaterThan(0);
   expect(amber.filter(({ place }) => place.stance.some(isToken))).toEqual([]);
+});
+
+it('leads the wire of the client up to a proposer, which has no disk', () => {
+  const player = playerOf('---\nprotocol: paxos\n---\nP1 propose x\nrun settled\n', stillClock(), entries[0]);
+  player.getState().toEnd();
+  const layout = layoutOf({ box: { width: 1440 }, kind: 'laptop', parts: { cards: 'whole', client: true } });
+  const markup = markupIn(createPage(player), <RunFrame layout={layout} />);
+  const [, end] = /class="client-wire" d="[^"]*V([\d.]+)"/.exec(markup);
+  expect(Number(end)).toBe(layout.stage.card.top + layout.stage.card.memory);
 });
