@@ -19,7 +19,7 @@ export function SkipLink({ textId, to }: SkipLinkProps): JSX.Element {
 
 /** Leads past the header of a run. Not every run has the four buttons. */
 export const SkipToRun = (): JSX.Element => (
-  <SkipLink textId="story.skip.run" to={['.act-buttons button', 'main .card', 'main']} />
+  <SkipLink textId="story.skip.run" to={['.act-kill-button', '.act-buttons button', 'main .card', 'main']} />
 );
 
 /** Leads past the header of any other screen, and in a lesson to the open stop. */
