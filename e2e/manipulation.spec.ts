@@ -37,7 +37,13 @@ const message = (page: Page): Locator => page.getByTestId('sky-message');
 
 /** Presses the proposal to S2, moves the pointer and waits for the label. */
 async function pull(page: Page, by: { readonly x: number; readonly y: number }, label: string | RegExp): Promise<void> {
-  const box = await page.locator('[data-type="PROPOSAL"]').nth(1).boundingBox();
+  // The keyboard finds it among the dots. The pointer must then take it without that help.
+  await message(page).focus();
+  while (!(await message(page).getAttribute('aria-label'))?.endsWith('to S2')) await page.keyboard.press('ArrowDown');
+  const box = await message(page).boundingBox();
+  await page.keyboard.press('ArrowUp');
+  await expect(message(page)).toHaveAccessibleName(/to S1$/);
+  await message(page).blur();
   if (box === null) throw new Error('a proposal is on the stage');
   const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
   await page.mouse.move(x, y);

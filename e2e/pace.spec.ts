@@ -19,7 +19,7 @@ test('Play shows key sentences, until the user pauses or wants every step explai
   await speed.selectOption('8');
   await play.click();
   await expect(claim(page)).toHaveText('S4 leads epoch 2.', { timeout: 30_000 });
-  await expect(reason).toContainText('A majority has its log');
+  await expect(reason).toContainText('All four had the same log, so the largest id won.');
 
   await speed.selectOption('1');
   await pick(page, 'fle-3');

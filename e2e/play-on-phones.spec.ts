@@ -59,8 +59,8 @@ for (const [name, phone] of Object.entries({ upright: leastUpright, sideways: le
           if (tab !== 2) continue;
           await showView(page, 'time');
           await expect.poll(() => faultsOn(page)).toEqual([]);
-          await tapInSight(page.getByTestId('more-views'));
-          await tapInSight(page.getByTestId('close-view'));
+          for (const id of name === 'upright' ? ['more-views', 'close-view'] : ['tab-messages'])
+            await tapInSight(page.getByTestId(id));
         }
       });
     });
