@@ -59,6 +59,7 @@ test.describe('on a phone', () => {
     const knob = knobs(page, 'latency').last();
     await knob.waitFor();
     expect(await page.getByTestId('network').evaluate((view) => view.scrollHeight - view.clientHeight)).toBeLessThan(2);
+    await expect(page.getByTestId('reason')).toBeInViewport({ ratio: 0.98 });
     const { x = 0, y = 0 } = (await knob.boundingBox()) ?? {};
     const finger = await context.newCDPSession(page);
     const at = (right: number) => [{ x: x + right, y: y + 10 }];

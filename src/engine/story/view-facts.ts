@@ -16,6 +16,8 @@ export interface ViewFacts {
   readonly height?: 'low' | 'tall';
   /** Its text shrinks with its room, so it gets more: on a phone and in a talk, the place of the cards. */
   readonly isScaled?: boolean;
+  /** It cannot shrink, and is of use only as a whole. On a small phone, the texts and the list of views give way. */
+  readonly isForm?: boolean;
   /** It has a row with the names of the processes, which can stand for their cards. */
   readonly hasNames?: boolean;
   /** Its headings could answer a prediction, so a stop shows it only afterwards. */
@@ -72,7 +74,7 @@ const rows = {
     statesRules: true,
     hasAnswerFigure: ({ sheets = [] }, sheet) => sheets.some((each) => each === sheet),
   },
-  network: { key: '8', tab: 'network' },
+  network: { key: '8', tab: 'network', isForm: true },
 } satisfies Record<string, ViewFacts>;
 
 export type ViewName = keyof typeof rows;

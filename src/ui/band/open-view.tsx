@@ -1,5 +1,6 @@
 import { type JSX, useMemo } from 'react';
 import { useWords } from '../../engine/i18n/use-words';
+import { worldAtPlayhead } from '../../engine/runs/selectors';
 import { type ViewName, viewFacts } from '../../engine/story/view-facts';
 import { textWidth } from '../../engine/text/text-width';
 import { chooseView } from '../../state/page/chosen-view';
@@ -21,8 +22,10 @@ interface OpenViewProps extends Pick<ViewPaneProps, 'view' | 'isEditable' | 'tim
 const [rowHeight, listText] = [30, 16.5];
 /** In ems: the room between the list and the view. */
 const listGap = 0.6;
+/** In units: the room that a column needs to the left of its middle. */
+const halfColumn = 20;
 
-/** The open view, with the views of its tab listed at its left edge. A phone and a view that fills the screen list them above it. */
+/** The open view, with the views of its tab listed at its left edge. They stand above it on a phone, or if it needs the whole width. */
 export function OpenView({ id, hasTabs, ...pane }: OpenViewProps): JSX.Element {
   const t = useWords();
   const layout = useLayout();
@@ -30,34 +33,47 @@ export function OpenView({ id, hasTabs, ...pane }: OpenViewProps): JSX.Element {
   const say = (name: ViewName): string => t(`story.view.${name}`);
   const names = viewsOfTab(entry, viewFacts[pane.view].tab);
   const isPhone = layout.kind === 'phone';
-  // In the place of the stage, a view has height to spare, and its width decides how large its text is.
-  const isRow = isPhone || (layout.parts.claim === true && layout.parts.cards === undefined);
+  const isCramped = layout.handheld?.isCramped === true;
   const hasList = hasTabs && layout.handheld?.hasTabs !== false && (isPhone || names.length > 1);
   const isProjector = layout.kind === 'projector';
   // The large names of a projector wrap, or the view would lose too much width.
   const lines = names.flatMap((name) => (isProjector ? say(name).split(' ') : say(name)));
   const widest = Math.max(...lines.map((line) => textWidth(line, 1, true)));
   const textSize = isProjector ? layout.fonts.row : listText;
-  const size = isRow ? rowHeight : Math.round((widest + listGap) * textSize);
+  const listWidth = Math.round((widest + listGap) * textSize);
+  const cardCount = usePlayer((state) => worldAtPlayhead(state).processes.length);
+  const hasColumns = layout.parts.cards !== undefined && names.some((name) => viewFacts[name].hasNames);
+  const displacesColumn = hasColumns && layout.boxes.view.width / cardCount / 2 < listWidth + halfColumn;
+  // In the place of the stage, a view has height to spare, and its width decides how large its text is.
+  const isAlone = layout.parts.claim === true && layout.parts.cards === undefined;
+  // Below the stage of a projector, a view has no height to spare.
+  const isRow = isPhone || isAlone || (displacesColumn && !isProjector);
+  const size = isCramped ? 0 : isRow ? rowHeight : listWidth;
   const inner = useMemo(() => (hasList ? besideList(layout, size, isRow) : layout), [layout, hasList, size, isRow]);
   return (
     <div className="band-pane" data-view={pane.view} data-row={isRow || undefined}>
       {hasList && (
-        <div className="view-list" style={{ fontSize: units(textSize), [isRow ? 'height' : 'width']: units(size) }}>
-          <Tabs
-            label={t(`story.tab.${viewFacts[pane.view].tab}`)}
-            value={pane.view}
-            values={names}
-            panelId={id}
-            isVertical={!isRow}
-            say={say}
-            choose={(name) => chooseView(name, entry)}
-            propsOf={(name) => ({
-              'aria-keyshortcuts': viewFacts[name].key,
-              'data-testid': `view-${name}`,
-              onMouseDown: keepFocus,
-            })}
-          />
+        <div
+          className="view-list"
+          data-bare={isCramped || undefined}
+          style={{ fontSize: units(textSize), [isRow ? 'height' : 'width']: units(size) }}
+        >
+          {!isCramped && (
+            <Tabs
+              label={t(`story.tab.${viewFacts[pane.view].tab}`)}
+              value={pane.view}
+              values={names}
+              panelId={id}
+              isVertical={!isRow}
+              say={say}
+              choose={(name) => chooseView(name, entry)}
+              propsOf={(name) => ({
+                'aria-keyshortcuts': viewFacts[name].key,
+                'data-testid': `view-${name}`,
+                onMouseDown: keepFocus,
+              })}
+            />
+          )}
           {isPhone && <FillButton />}
         </div>
       )}

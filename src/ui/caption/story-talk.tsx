@@ -148,7 +148,7 @@ function Told({ headline, tally, more, terms }: ToldProps): JSX.Element {
   const shown =
     isWide && isSummed && saying.claim !== claim ? { ...saying, claim, claimFit: 'double' as const } : saying;
   const uses = useTermUses(headline, shown, terms);
-  const onward = <Onward isOver={isOver} />;
+  const onward = !handheld?.isCramped && <Onward isOver={isOver} />;
   const end = isSummed && <RunEnd summary={summary}>{!hasCorner && onward}</RunEnd>;
   return (
     <>

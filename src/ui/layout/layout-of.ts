@@ -7,7 +7,7 @@ import { bottomBarHeight, type Design, type LayoutKind, pageSizes } from './desi
 import type { Measures, PageMeasures } from './geometry';
 import { type Heights, heightsOf, usualLanes, withSummary } from './heights-of';
 import { type PartName, type Parts, partNames, type RunBox } from './parts';
-import { isTablet, sidewaysHeights, uprightHeights } from './phone-heights';
+import { isCramped, isTablet, sidewaysHeights, uprightHeights } from './phone-heights';
 import { shareQuorumLine } from './quorum-line';
 
 export interface LayoutRequest {
@@ -46,6 +46,8 @@ interface Handheld {
   readonly shape: 'upright' | 'sideways' | 'tablet';
   /** Otherwise one menu has the views and the speed. */
   readonly hasTabs: boolean;
+  /** The view has taken the room of the links and of the list of views. */
+  readonly isCramped: boolean;
 }
 
 /** Places the parts of a run in a box, without overlap. It reads no DOM, so the build and the exports can call it too. */
@@ -105,11 +107,12 @@ function heightsIn(request: LayoutRequest, design: Design, lineWidth: number): H
   return parts.crashPoints ? { ...heights, view: 0, crashPoints: heights.view } : heights;
 }
 
-function handheldOf({ kind, box }: LayoutRequest, design: Design, heights: Heights): Handheld | null {
+function handheldOf({ kind, box, parts }: LayoutRequest, design: Design, heights: Heights): Handheld | null {
   if (kind !== 'upright' && kind !== 'sideways') return null;
   return {
     shape: kind === 'upright' && isTablet(box) ? 'tablet' : kind,
     hasTabs: heights.controls > design.controls.menu,
+    isCramped: kind === 'upright' && isCramped(box, parts),
   };
 }
 

@@ -73,6 +73,16 @@ it('keeps the reason beside a view, from the least windows up', () => {
     expect(layout.boxes.reason.height).toBeGreaterThan(2 * layout.fonts.reason);
 });
 
+it('gives the sliders room from the texts on a small phone, and moves no control for that', () => {
+  const network = { view: { name: 'network' } };
+  for (const height of [560, 600, 613, 614, 664])
+    expect(play(390, height, network).boxes.controls).toEqual(play(390, height).boxes.controls);
+  const { boxes, fonts } = play(390, 664, network);
+  expect(boxes.view.height - play(390, 664, { view }).boxes.view.height).toBe(24);
+  expect(boxes.reason.height).toBeGreaterThan(2 * fonts.reason);
+  expect(play(390, 844, network).fonts).toEqual(play(390, 844).fonts);
+});
+
 it('keeps the arcs beside a view on a tablet, and in a run by hand', () => {
   const hasArcs = ({ boxes }) => boxes.messages.height >= 96;
   const layouts = [play(390, 664, { view }), play(390, 664, { view, isByHand: true }), play(700, 900, { view })];

@@ -1,4 +1,5 @@
-import type { Design } from './designs';
+import { factsOfView } from '../../engine/story/view-facts';
+import { type Design, designs } from './designs';
 import { type Heights, totalOf, usualHeights } from './heights-of';
 import type { Parts, RunBox } from './parts';
 
@@ -27,6 +28,20 @@ const summaryPitch = 1.12;
 /** Whether an upright box has room for the whole stage and a view. */
 export const isTablet = ({ width, height = 0 }: RunBox): boolean => width >= 520 && height >= 740;
 
+/** From this height on, a form fits below the usual texts. */
+const roomForForm = 700;
+
+/** Whether a form below the cards of an upright box needs room from the texts. */
+export const isCramped = ({ height = 0 }: RunBox, { view, cards }: Parts): boolean =>
+  factsOfView(view?.name).isForm === true && cards !== undefined && height < roomForForm;
+
+/** The claim and its reason keep two lines each. */
+export const withSmallTexts = (design: Design): Design => ({
+  ...design,
+  heights: { ...design.heights, claim: 42, reason: 32 },
+  fonts: { ...design.fonts, claim: 17, reason: 14, summary: 14 },
+});
+
 /** The heights of Play in one column. A summary or a note takes room from the messages, so no text moves a card or a button. */
 export function uprightHeights(design: Design, parts: Parts, box: RunBox, summaryLines: number): Heights {
   const heights = steadyHeights(design, parts, box);
@@ -41,7 +56,7 @@ export function uprightHeights(design: Design, parts: Parts, box: RunBox, summar
 function steadyHeights(design: Design, parts: Parts, box: RunBox): Heights {
   const room = box.height ?? 0;
   if (parts.crashPoints) return heightsWithPoints(design, parts, box);
-  const closed = closedHeights(design, parts, room);
+  const closed = closedHeights(designs.upright, parts, room);
   if (!parts.view) return closed;
   const usual = usualHeights(design, parts);
   const { least } = design.messages;
@@ -60,7 +75,8 @@ function steadyHeights(design: Design, parts: Parts, box: RunBox): Heights {
     // The controls stay under the thumb when a view opens.
     controls: closed.controls,
   };
-  return grown(reduced(lowest, [{ quorum: 0, view: leastView }, { reason: 0 }], room), 'view', room);
+  const wanted = isCramped(box, parts) ? { ...lowest, quorum: 0, view: leastView } : lowest;
+  return grown(reduced(wanted, [{ quorum: 0, view: leastView }, { reason: 0 }], room), 'view', room);
 }
 
 /** The crash points replace the reason, the tally and the tabs. A tablet has room for all of them. */

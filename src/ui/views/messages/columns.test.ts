@@ -8,6 +8,11 @@ it('puts the lanes in the order of their cards', () => {
   expect(lanes.map(({ name, x }) => `${name} ${x}`)).toEqual(['S1 150', 'S3 450', 'S2 850']);
 });
 
+it('keeps the other lanes under their cards if the first card begins left of the view', () => {
+  const { lanes } = columnsIn(1000, servers(3), new Map([-0.01, 0.4, 0.8].entries()));
+  expect(lanes.map(({ x }) => x)).toEqual([17, 400, 800]);
+});
+
 it('fits ten lanes into a phone, and lets 25 scroll', () => {
   const cards = (count) => new Map(servers(count).map((_, id) => [id, (id + 0.5) / count]));
   expect([10, 25].map((count) => columnsIn(350, servers(count), cards(count)).width)).toEqual([340, 850]);

@@ -14,11 +14,12 @@ export function columnsIn(room: number, members: readonly LaneMembers[], cards: 
   if (cards === null) return even;
   const shareOf = ({ processes }: LaneMembers): number =>
     processes.reduce((sum, id) => sum + (cards.get(id) ?? 0), 0) / processes.length;
-  const lanes = members.map((each) => ({ ...each, x: Math.round(room * shareOf(each)) })).sort((a, b) => a.x - b.x);
+  // The list of views can reach below the first card.
+  const placeOf = (lane: LaneMembers): number => Math.max(sizes.leastLanePitch / 2, Math.round(room * shareOf(lane)));
+  const lanes = members.map((each) => ({ ...each, x: placeOf(each) })).sort((a, b) => a.x - b.x);
   const under: Columns = { width: even.width, lanes };
   const fits =
-    lanePitch(under) >= sizes.leastLanePitch &&
-    lanes.every(({ x }) => x >= sizes.leastLanePitch / 2 && x + sizes.leastLanePitch / 2 <= even.width);
+    lanePitch(under) >= sizes.leastLanePitch && lanes.every(({ x }) => x + sizes.leastLanePitch / 2 <= even.width);
   return fits ? under : even;
 }
 
