@@ -37,7 +37,7 @@ export interface Plan {
   readonly unsaved?: Names;
   /** The label of each arrow `from > to`. The other arrows appear only when a process takes them. */
   readonly labels?: Names;
-  /** What an arrow says when a process takes it, by the guard or else the event. By default, it keeps its label. */
+  /** What an arrow says when a process takes it, by the guard, the event, or `from > to` if it has no label. By default, it keeps its label. */
   readonly causes?: Names;
   /** The causes that begin a new transaction, each with the state where its arrow starts. So none leaves a final state. */
   readonly origins?: Names;
@@ -122,7 +122,7 @@ function arrowsOf(
     const ends = endsOf({ ...transition, from }, shownAs, groups);
     if (ends === null) continue;
     const id = `${ends.from} > ${ends.to}`;
-    const cause = named ?? plan.labels?.[id] ?? (event || guard || 'always');
+    const cause = named ?? plan.labels?.[id] ?? plan.causes?.[id] ?? (event || guard || 'always');
     const label = plan.labels === undefined && ends.to !== down ? cause : (plan.labels?.[id] ?? null);
     const arrow = arrows.get(id) ?? { id, ...ends, label, causes: [] };
     arrows.set(id, { ...arrow, causes: new Map([...arrow.causes, [keyOf(transition), cause]]) });

@@ -40,7 +40,7 @@ const plan: Plan = {
     'leaving.followerShutdown': 'following',
     'leaving.observerShutdown': 'observing',
   },
-  causes: { bringsNewerMembers: 'newMembers' },
+  causes: { bringsNewerMembers: 'newMembers', 'observing > looking': 'losesLeader' },
   labels: {
     'down > looking': 'starts',
     'looking.gathering > looking.finalizing': 'majorityAgrees',

@@ -94,7 +94,7 @@ it('the tally counts the write that the reason names', () => {
   expect(words.match(/Write [\d.]+ needs|ACKs for [\d.]+/g)).toEqual(['Write 2.2 needs', 'ACKs for 2.2']);
 });
 
-it.each([1440, 390])('at a width of %i, every vote in flight and on a card is the pill, with a name', (width) => {
+it.each([1440, 390])('at a width of %i, a vote is the pill with a name, or in flight a dot', (width) => {
   const run = runOf('run settled');
   const votes = toArray(run.run.telling.flights).filter(({ tokens }) => tokens[0]?.form === 'vote');
   const now = votes[0].at - 1;
@@ -105,5 +105,7 @@ it.each([1440, 390])('at a width of %i, every vote in flight and on a card is th
     <PrintedStage {...run} now={now} measures={measure({ width, height: 900 }, false)} />,
   );
   expect(flying).toBeGreaterThan(1);
-  expect(markup.match(/"token-vote [^>]*>(?:<rect[^>]*><\/rect>)+<text[^>]*>S\d/g)).toHaveLength(flying + 3);
+  const pills = markup.match(/"token-vote [^>]*>(?:<rect[^>]*><\/rect>)+<text[^>]*>S\d/g);
+  expect(pills.length).toBeGreaterThan(3);
+  expect(markup.match(/"sky-dot token-vote /g)).toHaveLength(flying + 3 - pills.length);
 });

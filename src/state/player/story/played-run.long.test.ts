@@ -43,7 +43,7 @@ describe('the headline at the quick pace', () => {
   it.each([
     [{}, 'elected'],
     [{ isCalm: true }, 'elected'],
-    [{ isOutcome: false }, 'serves'],
+    [{ isOutcome: false }, 'standing'],
   ])('is a key sentence, and a whole one at the end (%o)', async (options, resting) => {
     const headlines = await watchHeadlines(afterKill(options));
     expect(formsOf(headlines)).toEqual(['act.crash', 'elected', `${resting}, because`]);
