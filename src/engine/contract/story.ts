@@ -1,7 +1,7 @@
 import type { Instant, ProcessId, StepIndex } from '../kernel/ids';
-import type { Effect, Facts, ProtocolTypes } from '../kernel/protocol';
+import type { Facts, ProtocolTypes } from '../kernel/protocol';
 import type { Sentence } from '../kernel/sentence';
-import type { Step, Trace } from '../kernel/trace';
+import type { Trace } from '../kernel/trace';
 import type { Process, Running, Setup, World } from '../kernel/world';
 import type { Buttons } from './buttons';
 import type { Cause } from './cause';
@@ -368,24 +368,6 @@ export interface Tally extends Coloured {
 
 export const isToken = (part: Sentence | Token): part is Token => 'form' in part;
 export const isWhatIf = (next: Question | WhatIf): next is WhatIf => 'commands' in next;
-
-/** Whether a step can change what the page tells. Heartbeats and idle timers cannot. */
-export function isEventful<P extends ProtocolTypes>(
-  step: Step<P>,
-  world: World<P>,
-  story: Pick<Story<P>, 'tokens'>,
-): boolean {
-  const { occurrence, effects } = step;
-  if (occurrence.type !== 'event') return true;
-  const isNews = (effect: Effect<P>): boolean => {
-    if (effect.type === 'call') return effect.call.differs;
-    return effect.type === 'send' ? story.tokens(effect.message, world).length > 0 : !quiet.has(effect.type);
-  };
-  if (effects.some(isNews)) return true;
-  const { event } = occurrence;
-  return event.kind === 'message' ? story.tokens(event.message, world).length > 0 : event.kind !== 'timer';
-}
-const quiet: ReadonlySet<string> = new Set(['startTimer', 'stopTimer']);
 
 export function lifeOf<P extends ProtocolTypes>({
   status,

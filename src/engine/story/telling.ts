@@ -1,13 +1,5 @@
-import {
-  type Claim,
-  isEventful,
-  type Past,
-  type PeriodName,
-  type Place,
-  type Story,
-  type Tally,
-  type Token,
-} from '../contract/story';
+import { isEventful } from '../contract/is-eventful';
+import type { Claim, Past, PeriodName, Place, Story, Tally, Token } from '../contract/story';
 import type { Instant, MessageId, ProcessId, StepIndex } from '../kernel/ids';
 import { oncePer } from '../kernel/once-per';
 import type { Facts, ProtocolTypes } from '../kernel/protocol';

@@ -1,5 +1,5 @@
 import type { Question } from '../../../../engine/contract/describe';
-import { isEventful } from '../../../../engine/contract/story';
+import { isEventful } from '../../../../engine/contract/is-eventful';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import { at, slice } from '../../../../engine/kernel/vector';
 import { isRunning, nameIn, processOf, type World } from '../../../../engine/kernel/world';

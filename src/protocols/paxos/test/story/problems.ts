@@ -1,4 +1,5 @@
-import { type Claim, isEventful, type Story } from '../../../../engine/contract/story';
+import { isEventful } from '../../../../engine/contract/is-eventful';
+import type { Claim, Story } from '../../../../engine/contract/story';
 import { createTranslator } from '../../../../engine/i18n/translator';
 import type { Facts, ProtocolTypes } from '../../../../engine/kernel/protocol';
 import { rewind, worldAfter, worldAt } from '../../../../engine/kernel/run';

@@ -1,5 +1,5 @@
 import type { Dialect } from '../../../../engine/contract/dialect';
-import { isEventful } from '../../../../engine/contract/story';
+import { isEventful } from '../../../../engine/contract/is-eventful';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import type { Trace } from '../../../../engine/kernel/trace';
 import { at, slice } from '../../../../engine/kernel/vector';

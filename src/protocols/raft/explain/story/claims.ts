@@ -1,4 +1,5 @@
-import { isEventful, type Past } from '../../../../engine/contract/story';
+import { isEventful } from '../../../../engine/contract/is-eventful';
+import type { Past } from '../../../../engine/contract/story';
 import { rewind } from '../../../../engine/kernel/run';
 import type { Step } from '../../../../engine/kernel/trace';
 import { at, last } from '../../../../engine/kernel/vector';

@@ -4,11 +4,11 @@ import { lastScreen } from '../../../../../test/play/judged/last-screen';
 const timeOut = (...names) => names.map((name) => `timer ${name} electionTimeout in 1ms`).join('; ');
 
 it.each([
-  ['', 'crash S5', 'S2 leads term 2. | S2 won because its election timeout ended first. Writes stopped for 180 ms.'],
+  ['', 'crash S5', 'S2 leads term 2. | S2 won because it timed out first. Writes stopped for 180 ms.'],
   [
     '',
     'partition S1 S2 S3 / S4 S5',
-    'S2 leads term 2. S5 only thinks that it leads. | S2 won because its election timeout ended first. Writes stopped for 180 ms.',
+    'S2 leads term 2. S5 only thinks that it leads. | S2 won because it timed out first. Writes stopped for 180 ms.',
   ],
   ['', 'S5 transfer S2', 'S2 leads term 2. | S5 handed the leadership over to S2. Writes stopped for 21 ms.'],
   [

@@ -1,4 +1,5 @@
-import { type Claim, isEventful, type Past, type Tally } from '../../../../engine/contract/story';
+import { isEventful } from '../../../../engine/contract/is-eventful';
+import type { Claim, Past, Tally } from '../../../../engine/contract/story';
 import { createTranslator } from '../../../../engine/i18n/translator';
 import { rewind, worldAfter, worldAt } from '../../../../engine/kernel/run';
 import type { Sentence } from '../../../../engine/kernel/sentence';

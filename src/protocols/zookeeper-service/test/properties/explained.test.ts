@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { shareOf } from '../../../../../test/share';
 import type { Subject } from '../../../../engine/contract/describe';
-import { isEventful } from '../../../../engine/contract/story';
+import { isEventful } from '../../../../engine/contract/is-eventful';
 import { hasText } from '../../../../engine/i18n/translator';
 import { diceOf } from '../../../../engine/kernel/dice';
 import { rewind, worldAfter, worldAt } from '../../../../engine/kernel/run';

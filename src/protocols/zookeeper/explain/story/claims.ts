@@ -1,4 +1,5 @@
-import { isEventful, type Past } from '../../../../engine/contract/story';
+import { isEventful } from '../../../../engine/contract/is-eventful';
+import type { Past } from '../../../../engine/contract/story';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import { rewind, worldAt } from '../../../../engine/kernel/run';
 import type { Step } from '../../../../engine/kernel/trace';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { scriptOf } from '../../../../../test/scenarios/entry';
 import { shareOf } from '../../../../../test/share';
-import { isEventful } from '../../../../engine/contract/story';
+import { isEventful } from '../../../../engine/contract/is-eventful';
 import { instant, processId } from '../../../../engine/kernel/ids';
 import { replay, rewind, worldAfter, worldAt } from '../../../../engine/kernel/run';
 import { slice, toArray } from '../../../../engine/kernel/vector';

@@ -1,4 +1,5 @@
-import { type Claim, isEventful } from '../../../../engine/contract/story';
+import { isEventful } from '../../../../engine/contract/is-eventful';
+import type { Claim } from '../../../../engine/contract/story';
 import { createTranslator } from '../../../../engine/i18n/translator';
 import { rewind, worldAfter, worldAt } from '../../../../engine/kernel/run';
 import type { Sentence } from '../../../../engine/kernel/sentence';
