@@ -64,7 +64,7 @@ export function lifeless(markup) {
 const changing =
   /<svg class="story-(?:time|stage"[^>]* aria-hidden)(?:(?!<\/?svg).|<svg(?:(?!<\/?svg).)*<\/svg>)*<\/svg>/g;
 const living =
-  / (?:data-(?!is-|status|folded|kind|label|shape|client)[a-z-]+|id|style|role|type|tabindex|title|aria-(?!hidden|disabled|pressed|selected|current)[a-z]+)="[^"]*"/g;
+  / (?:data-(?!is-|status|folded|kind|label|shape|client|tabs)[a-z-]+|id|style|role|type|tabindex|title|aria-(?!hidden|disabled|pressed|selected|current)[a-z]+)="[^"]*"/g;
 
 /**
  * The markup needs no styles.
