@@ -5,6 +5,7 @@ import { factsOfView } from '../../engine/story/view-facts';
 import { useIsCrashPanelOpen } from '../../state/page/crash-panel';
 import { useIsViewFull } from '../../state/page/full-view';
 import { usePresenting } from '../../state/page/talk/presenting';
+import { useDialogId } from '../../state/page/use-page';
 import { isIdle, isSteady } from '../../state/player/playback/cluster-status';
 import { isByHandNow } from '../../state/player/run/by-hand';
 import { usePlayer } from '../../state/player/use-player';
@@ -23,7 +24,10 @@ import { views } from './views';
  */
 export function useRunParts(isSheet: boolean, hasTabs = true, hasCorner = false): Parts {
   const shown = useShownView();
-  const isClosed = !useIsViewOpen(false);
+  const isPresenting = usePresenting((now) => now.isOn);
+  // On a projector, the search takes the place of the view, so the cards must make room for it.
+  const isSearching = useDialogId() === 'picker' && isPresenting;
+  const isClosed = !useIsViewOpen(false) && !isSearching;
   const { mainView = null } = usePlayer(({ entry }) => entry);
   const name = !hasTabs ? mainView : isClosed ? null : shown;
   const leastHeight = usePlayer(useShallow((state) => (name === null ? undefined : views[name].leastHeight?.(state))));
@@ -31,7 +35,6 @@ export function useRunParts(isSheet: boolean, hasTabs = true, hasCorner = false)
   const summary = useSummaryWidth(!hasCorner);
   const full = useFullParts();
   const alone = usePartsWithoutStage();
-  const isPresenting = usePresenting((now) => now.isOn);
   const { isScaled } = factsOfView(name);
   if (full !== null && hasTabs) return full;
   if (alone !== null && isScaled && (isSheet || isPresenting)) return { ...alone, isViewTheStage: true };
