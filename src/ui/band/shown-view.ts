@@ -50,7 +50,10 @@ function isOpen({ view, source }: ViewChoice, isSheet: boolean, hasRoom: boolean
   return view !== null && !(isSheet && source === 'implied');
 }
 
-/** Whether the band shows a view. The Workbench starts with one in every window. */
+/** These start with a view in a low window too. A run of the checker needs the marks on its time line. */
+const needsView = ({ isWorkbench, scenario }: PlayerState): boolean => isWorkbench || scenario.id.startsWith(foundId);
+
+/** Whether the band shows a view. */
 export function useIsViewOpen(isSheet: boolean): boolean {
   const likely = use(LikelyViewport);
   const isTall = useSyncExternalStore(
@@ -58,15 +61,15 @@ export function useIsViewOpen(isSheet: boolean): boolean {
     () => window.innerHeight >= lowestWithView,
     () => likely.height >= lowestWithView,
   );
-  const isWorkbench = usePlayer((state) => state.isWorkbench);
-  return isOpen(useViewChoice(), isSheet, isTall || isWorkbench);
+  const isNeeded = usePlayer(needsView);
+  return isOpen(useViewChoice(), isSheet, isTall || isNeeded);
 }
 
 /** Whether the page shows a view at this moment. Two runs always do. */
 export function isViewOpenOn(page: PageStore): boolean {
   const viewport = { width: window.innerWidth, height: window.innerHeight };
-  const { entry, isWorkbench } = currentState(page);
+  const state = currentState(page);
   if (isViewFull() || page.getState().where.pair !== null) return true;
-  const hasRoom = viewport.height >= lowestWithView || isWorkbench;
-  return isOpen(viewChoice(entry), isSheetOn(measure(viewport, false)), hasRoom);
+  const hasRoom = viewport.height >= lowestWithView || needsView(state);
+  return isOpen(viewChoice(state.entry), isSheetOn(measure(viewport, false)), hasRoom);
 }
