@@ -1,8 +1,6 @@
 import { saveFile } from '../../../ui/files/save-file';
-import { ankiDeck } from '../model/anki-deck';
 import type { Answers } from '../model/assignment';
 import type { Round } from '../model/round';
-import { type Syllabus, subjectsOf } from '../model/subjects';
 import { namedRevision } from '../model/task';
 
 /** The words of `about`, such as a title and a name, keep the files of a class apart. */
@@ -13,12 +11,6 @@ export const saveData = (kind: 'progress' | 'answers' | 'assignment' | 'homework
   saveFile(
     `${fileName(kind, about)}.json`,
     new Blob([`${JSON.stringify(data, null, 2)}\n`], { type: 'application/json' }),
-  );
-
-export const saveDeck = (syllabus: Syllabus, language: string): void =>
-  saveFile(
-    `${fileName('anki', language)}.txt`,
-    new Blob([ankiDeck(subjectsOf(syllabus), language)], { type: 'text/plain' }),
   );
 
 export const saveAnswers = (round: Round): void =>
