@@ -60,7 +60,7 @@ test('a run leads to its lesson, a lesson to the next one and to its runs, and B
   await page.getByRole('button', { name: 'Back to the lesson' }).waitFor();
   const title = await page.title();
   await toEnd(page);
-  await page.getByRole('button', { name: 'Next run of lesson' }).click();
+  await page.getByRole('button', { name: 'Next run: ' }).click();
   await expect(page).not.toHaveTitle(title);
   await page.goBack();
   await expect(page).toHaveTitle(title);

@@ -73,7 +73,9 @@ test('a page on another origin controls a run and gets its events', async ({ pag
 
   await ask(page, { type: 'step', step: 40 });
   await expect.poll(async () => (await toldOf(page, 'step')).at(-1)).toMatchObject({ step: 40, isPlaying: false });
-  expect((await toldOf(page, 'step')).at(-1)?.sentence).toMatch(/S\d/);
+  const sentence = (await toldOf(page, 'step')).at(-1)?.sentence ?? '';
+  expect(sentence).toMatch(/best vote/);
+  await expect(frame.getByTestId('claim')).toHaveText(sentence);
   await ask(page, { type: 'move', by: -2 });
   await expect.poll(() => step(frame)).toBe('37');
   await ask(page, { type: 'play' });

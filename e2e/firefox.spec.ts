@@ -55,7 +55,7 @@ test('in Firefox, the leader crashes and another one leads in a newer epoch', as
   /** Watches the run play to its next sentence. The rest would take a minute, so it then clicks through the sentences. */
   const readToEnd = async (): Promise<void> => {
     const value = await until(said);
-    const isOver = `document.querySelector('[data-testid=over]') !== null`;
+    const isOver = `document.querySelector('[data-testid=nextScene][aria-disabled=true]') !== null`;
     await until(`${said} !== ${JSON.stringify(value)} || ${isOver}`);
     while ((await until(`String(${isOver})`)) === 'false') await click('[data-testid=nextScene]');
   };

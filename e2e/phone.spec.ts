@@ -9,6 +9,7 @@ import {
   openScenario,
   pressInHeader,
   server,
+  showLink,
   showView,
   stepNumber,
   toEnd,
@@ -25,7 +26,7 @@ async function fits(page: Page, where: string, part = 'html'): Promise<void> {
 }
 
 /** Everything that opens next to the page or over it. */
-const dialogs = ['picker', 'builder', 'beside', 'share', 'export', 'keys'] as const;
+const dialogs = ['picker', 'builder', 'beside', 'export', 'keys'] as const;
 
 test('the user can crash servers with a finger @quick', async ({ page }) => {
   await openPage(page);
@@ -182,6 +183,12 @@ test('the Workbench fits on a phone', async ({ page }) => {
       await fits(page, dialog, `[data-testid=dialog-${dialog}]`);
       await page.getByTestId(`dialog-${dialog}`).press('Escape');
     }
+  });
+  await test.step('so does the link', async () => {
+    await showLink(page);
+    await expect(page.getByTestId('share-link')).toBeVisible();
+    await fits(page, 'link', '[data-testid=dialog-export]');
+    await page.getByTestId('dialog-export').press('Escape');
   });
   await test.step('the list of tools opens at its top', async () => {
     await page.getByTestId('open-picker').first().tap();

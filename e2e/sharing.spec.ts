@@ -121,7 +121,8 @@ test('the run, its branches, the playhead and the language survive a reload', as
   await page.reload();
   await expect(page.getByTestId('step-count')).toContainText('步');
   expect(await shown(page)).toEqual(before);
-  expect(await branchCount(page)).toBe(2);
+  await page.keyboard.press('b');
+  await expect(page.getByTestId(/^branch-\d+$/)).toHaveCount(2);
 });
 
 test('the open run of a version that used a database opens at once, and moves into local storage', async ({ page }) => {
