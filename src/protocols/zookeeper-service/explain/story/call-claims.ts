@@ -1,3 +1,4 @@
+import { unordered } from '../../../../engine/kernel/agenda';
 import { type ProcessId, type RequestId, requestId } from '../../../../engine/kernel/ids';
 import { mapEntries } from '../../../../engine/kernel/persistent-map';
 import type { Facts } from '../../../../engine/kernel/protocol';
@@ -257,8 +258,23 @@ function readClaim(event: Event, values: Facts, isWatching: boolean): Claim {
   );
   const missed = missedBy(event);
   if (missed === null) return read;
-  return { ...read, because: say('because.stale', { server, missed }), terms: [say('term.zxid')], isKey: true };
+  return {
+    ...read,
+    because: say('because.stale', { server, missed }),
+    about: [...read.about, ...commitsOnTheWay(event, missed, server)],
+    terms: [say('term.zxid')],
+    isKey: true,
+  };
 }
+
+/** The message that will tell this server of the write. It is why the read is stale, so the stage labels it. */
+const commitsOnTheWay = ({ world }: Event, write: string, server: unknown): Claim['about'] =>
+  [...unordered(world.agenda)].flatMap((item) => {
+    if (item.type !== 'arrive' || item.parcel.type !== 'message' || nameIn(world, item.to) !== server) return [];
+    const { message } = item.parcel;
+    const isCommit = (message.type === 'COMMIT' || message.type === 'INFORM') && shortZxid(message.zxid) === write;
+    return isCommit ? { type: 'message', id: item.id } : [];
+  });
 
 /** Looking for stale reads takes time, so the story does it only in runs of at most this many steps. */
 const longestRun = 5000;
