@@ -8,7 +8,7 @@ async function edgesOf(part: Locator) {
   return { left: x, top: y, right: x + width, bottom: y + height };
 }
 
-test('the row below the cards shows a whole answer, and a tally with rivals next to the next question', async ({
+test('the row below the cards shows a whole answer, and the leading candidate next to the next question', async ({
   page,
 }) => {
   await openPage(page);
@@ -31,7 +31,8 @@ test('the row below the cards shows a whole answer, and a tally with rivals next
 
   await acts('start S4', 'isolate S7', 'run until S5 candidate');
   const tally = page.getByTestId('tally');
-  await expect(page.getByText(/is a candidate too|candidates, /)).toBeVisible();
+  await expect(tally).toContainText('Votes for S2');
+  await expect(page.locator('.story-note')).toContainText('The cut stops S4, S5, S6, S7');
   await expect(page.getByTestId('next-question')).toBeVisible();
   expect((await edgesOf(tally)).right).toBeLessThan((await edgesOf(page.locator('.story-onward'))).left);
 });

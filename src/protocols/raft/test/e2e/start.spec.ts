@@ -1,4 +1,4 @@
-import { openPage, pressInHeader, server, showLink } from '../../../../../e2e/ensemble-page';
+import { openPage, openView, pressInHeader, server, showLink } from '../../../../../e2e/ensemble-page';
 import { expect, test } from '../../../../../e2e/test';
 
 const figure7 = `log index 1 2 3 4 5 6 7 8 9 10 11 12
@@ -35,7 +35,7 @@ test('a lecturer pastes figure 7, corrects a log, and presents its link', async 
   await page.getByTestId('present').click();
   await expect(page.getByTestId('story')).toHaveAttribute('data-kind', 'projector');
   await expect(server(page, 'S1')).toHaveAttribute('data-life', 'off');
-  await expect(page.getByTestId('view-logs')).toHaveAttribute('aria-selected', 'true');
+  await expect(openView(page)).toHaveAttribute('data-view', 'logs');
   await pressInHeader(page, 'edit-start');
   await expect(page.getByLabel('Log of S7')).toHaveValue('1 1 1 2 2 2 3 3 3 3 3');
   await expect(page.getByRole('checkbox', { name: 'runs' }).first()).not.toBeChecked();

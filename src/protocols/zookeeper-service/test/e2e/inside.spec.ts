@@ -57,7 +57,8 @@ test.describe('on a phone', () => {
     await page.goto(counted);
     await expect(page.getByTestId('inside')).toContainText('3 ✓');
     await expect(stage(page)).toBeHidden();
-    await expect(page.locator('.story-shortcuts').getByRole('button')).toHaveCount(4);
+    for (const id of ['act-write', 'act-restore', 'act-split', 'act-kill', 'when'])
+      await expect(page.locator('.story-shortcuts').getByTestId(id)).toBeInViewport({ ratio: 0.98 });
     await tapInSight(page.getByTestId('more-views'));
     await tapInSight(page.getByTestId('view-logs'));
     await expect(stage(page)).toBeVisible();

@@ -102,11 +102,12 @@ test.describe('on a phone', () => {
     await openFile(page, file);
     await expect(server(page, 'C1')).toBeVisible();
     await page.keyboard.press('End');
-    await tapInSight(page.getByRole('treeitem', { name: /more$/ }));
+    await tapInSight(page.getByRole('treeitem', { name: /^many \+10000/ }));
     await page.getByRole('tree').evaluate((tree) => tree.scrollTo(0, tree.scrollHeight / 2));
     const row = page.locator('[data-znode="/many/n-0000005001"]');
     await expect(row).toBeInViewport();
     expect(await page.getByRole('treeitem').count()).toBeLessThan(40);
+    await row.evaluate((shown) => shown.scrollIntoView({ block: 'nearest' }));
     await tapInSight(row);
     await tapInSight(row.getByRole('button', { name: 'Set' }));
     await row.getByLabel('Data').fill('far');
