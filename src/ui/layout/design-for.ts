@@ -45,7 +45,7 @@ const [titleLine, lowTitleLine, questionLine] = [28, 20, 36];
 /** In a lower box, that line and the messages leave the view as much as they can. */
 const lowestWithGap = 748;
 
-function forPlay(usual: Design, box: RunBox, { isAsked }: Parts): Design {
+function forPlay(usual: Design, box: RunBox, { isAsked, messages }: Parts): Design {
   const isLow = (box.height ?? 0) < lowestWithGap;
   const caption = isAsked ? questionLine : isLow ? lowTitleLine : titleLine;
   const hasRoom = hasRoomForHistory(box);
@@ -53,12 +53,12 @@ function forPlay(usual: Design, box: RunBox, { isAsked }: Parts): Design {
     ...usual,
     captionRise: 8,
     heights: { ...usual.heights, caption, quorum: usual.client.height + (hasRoom ? 0 : history.height) },
-    messages: { ...usual.messages, least: isLow ? lowestMessages : usual.messages.least },
+    messages: { ...usual.messages, least: isLow || messages === 'low' ? lowestMessages : usual.messages.least },
     shortcuts: { ...usual.shortcuts, history: hasRoom ? history.width : 0 },
   };
 }
 
-/** The view of the lowest laptops keeps its height. */
+/** The view of the lowest laptops keeps its height, and so does one whose text shrinks with its room. */
 const lowestMessages = 70;
 /** Undo and Start over stand before the other buttons. In a line narrower than `leastLine`, they stand below them. */
 const history = { width: 190, height: 30, leastLine: 1340 };
