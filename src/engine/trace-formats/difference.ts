@@ -1,5 +1,5 @@
 import { ownValue } from '../kernel/own-value';
-import { isData } from './read-json';
+import { isData } from './is-data';
 
 /** Whether two values are equal. The order of keys does not matter. */
 export const isSame = (a: unknown, b: unknown): boolean => firstDifference(a, b) === null;

@@ -1,4 +1,5 @@
-import { isData, type JsonValue } from './read-json';
+import { isData } from './is-data';
+import type { JsonValue } from './read-json';
 import type { TraceProblem } from './trace-problem';
 import { unreadable } from './trace-problem';
 

@@ -1,5 +1,5 @@
 import { ownValue } from '../kernel/own-value';
-import { isData } from './read-json';
+import { isData } from './is-data';
 
 /** The same data with its keys in the order of `model`. Keys that the model lacks come last. */
 export function inOrderOf(model: unknown, data: unknown): unknown {

@@ -6,8 +6,8 @@ import { last } from '../kernel/vector';
 import type { Setup, World } from '../kernel/world';
 import { compactStep, withoutRules } from './compact-step';
 import { firstDifference } from './difference';
+import { isData } from './is-data';
 import type { PlacedAct } from './read-acts';
-import { isData } from './read-json';
 import { differing, fine, pathText, type Result, shown } from './trace-problem';
 import { engineVersion } from './version';
 

@@ -1,5 +1,6 @@
 import { faultOf } from './check-file';
-import { isData, type JsonData, type JsonValue, readJson } from './read-json';
+import { isData } from './is-data';
+import { type JsonData, type JsonValue, readJson } from './read-json';
 import { fine, type Result, shown, unreadable } from './trace-problem';
 import { type EventsShape, readEventsShape } from './trace-schema';
 import { longKeys } from './write-events';

@@ -8,9 +8,6 @@ export interface JsonData {
   readonly [key: string]: JsonValue;
 }
 
-export const isData = (value: unknown): value is JsonData =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
-
 /** Parses JSON, or reports the line and column of the mistake. `firstLine` is the line of the text in its file. */
 export function readJson(text: string, firstLine = 1): Result<JsonValue> {
   const fault = scanJson(text, traceLimits.nesting);

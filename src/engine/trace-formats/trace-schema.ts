@@ -2,8 +2,9 @@ import * as v from 'valibot';
 import { expectedSentence } from '../contract/dialect';
 import { instant, stepIndex } from '../kernel/ids';
 import { actSchema, list, object, text, whole } from './act-schema';
+import { isData } from './is-data';
 import { traceLimits } from './limits';
-import { isData, type JsonValue } from './read-json';
+import type { JsonValue } from './read-json';
 import { fine, pathText, type Result, shown, unreadable } from './trace-problem';
 
 const record = v.custom<Readonly<Record<string, JsonValue>>>(isData, 'import.expected.record');

@@ -3,8 +3,8 @@ import type { Trace } from '../kernel/trace';
 import { nameIn } from '../kernel/world';
 import { type CompactStep, compactStep } from './compact-step';
 import type { Describer } from './entry';
+import { isData } from './is-data';
 import { changes } from './moments';
-import { isData } from './read-json';
 import type { StepRange } from './step-range';
 import { actText } from './step-text';
 
