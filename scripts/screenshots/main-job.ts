@@ -20,11 +20,11 @@ export async function filmMainJob(page: Page): Promise<Uint8Array> {
   await film(6);
   await page.getByTestId('act-kill').click();
   await page.mouse.move(0, 0);
-  while (!(await page.getByTestId('claim').innerText()).includes('leads epoch 2')) {
-    if (frames.length > mostFrames) throw new Error('No server leads epoch 2.');
+  while (!(await page.getByTestId('story').innerText()).includes('largest id won')) {
+    if (frames.length > mostFrames) throw new Error('The election does not end.');
     await film(1);
   }
-  await film(25);
+  await film(35);
   const samples = Buffer.concat(frames.filter((_, i) => i % 20 === 0));
   const encoder = gifEncoder(size.width, size.height, commonColours(samples, unchanged));
   for (const frame of frames) encoder.add(new Uint8ClampedArray(frame), frameMs);

@@ -87,7 +87,7 @@ export const scenes: Readonly<Record<string, Scene>> = {
       await page.keyboard.press('Enter');
     }
     // The cluster plays on until each client has renewed its session.
-    await page.locator('.story-onward[data-over]').waitFor({ state: 'attached' });
+    await untilIdle(page);
   },
   async presenting(page) {
     await page.setViewportSize({ width: 1280, height: 720 });
@@ -199,7 +199,7 @@ export async function openAtEnd(page: Page, scenario: string): Promise<void> {
 async function showElection(page: Page): Promise<void> {
   await openAtEnd(page, 'main-job');
   await page.keyboard.press('k');
-  await stepUntil(page, /S4.*vote/);
+  await stepUntil(page, /switches to the best vote/);
 }
 
 async function voteOnPhone(projector: Page, link: string | null, option: number): Promise<void> {
@@ -209,6 +209,15 @@ async function voteOnPhone(projector: Page, link: string | null, option: number)
   await phone.getByTestId('class-option').nth(option).click();
   await phone.locator('[data-standing=counted]').waitFor();
   await phone.close();
+}
+
+async function untilIdle(page: Page): Promise<void> {
+  const step = (): Promise<string | null> => page.getByTestId('stage').getAttribute('data-step');
+  let before: string | null;
+  do {
+    before = await step();
+    await page.waitForTimeout(5000);
+  } while (before !== (await step()));
 }
 
 const mostClaims = 20;
