@@ -69,7 +69,7 @@ test('the dot of a vote is an element that moves between two steps', async ({ pa
   await expect(page.locator('canvas')).toHaveCount(0);
   const look = async () => ({
     step: await stage(page).getAttribute('data-step'),
-    place: await page.locator('.sky-dot').first().getAttribute('transform'),
+    place: await page.locator('.sky-crowd > g').first().getAttribute('transform'),
   });
   const looks = [];
   for (let i = 0; i < 8; i++) {

@@ -9,7 +9,7 @@ import { translateTo } from './ways';
  * binds a flight to each. In every frame, `useFlight` calls the returned function with the playhead.
  */
 export function attachFlights(group: SVGGElement, tailGroup: SVGGElement): MoveFlights {
-  const messages = select(group).selectAll<SVGGElement, Flight>('.sky-crowd > *, .sky-messages > g, .sky-heartbeat');
+  const messages = select(group).selectAll<SVGGElement, Flight>('.sky-crowd > g, .sky-messages > g, .sky-heartbeat');
   const sinking = messages.filter(({ look }) => look !== 'dot');
   const tails = select(tailGroup).selectAll<SVGGElement, Flight>('.sky-tail');
   const [laid, tips] = [tails.select('.sky-laid'), tails.select('.sky-tip')];

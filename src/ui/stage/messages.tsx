@@ -61,18 +61,13 @@ interface DotsProps extends Pick<MessagesProps, 'now' | 'size'> {
   readonly flights: readonly Flight[];
 }
 
-/** The messages without a label. */
+/** The messages without a label. A bare group moves each, because a browser computes the style of whatever moves again. */
 export const Dots = ({ flights, size, now }: DotsProps): JSX.Element => (
   <g className="sky-crowd">
     {flights.map((flight) => (
-      <path
-        key={flight.id}
-        ref={boundTo(flight)}
-        className={dotClass(flight.tokens[0])}
-        d={dotPath(flight.tokens[0], size)}
-        transform={translateTo(placeOf(flight, now))}
-        data-type={flight.type}
-      />
+      <g key={flight.id} ref={boundTo(flight)} transform={translateTo(placeOf(flight, now))} data-type={flight.type}>
+        <path className={dotClass(flight.tokens[0])} d={dotPath(flight.tokens[0], size)} />
+      </g>
     ))}
   </g>
 );
