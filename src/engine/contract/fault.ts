@@ -14,6 +14,7 @@ export function faultOf(act: Act<ProtocolTypes>, timing: Timing): Fault | null {
     case 'die':
     case 'pause':
     case 'wipe':
+    case 'forget':
     case 'partition':
     case 'cut':
       return 'failure';

@@ -14,6 +14,8 @@ export type Act<P extends ProtocolTypes> =
   | { readonly type: 'pause' | 'resume'; readonly process: ProcessId }
   /** Replaces the disk with an empty one. If the process is running, this kills it. */
   | { readonly type: 'wipe'; readonly process: ProcessId }
+  /** Like `wipe`, but the disk loses only one of the protocol's `losses`, `count` times over. */
+  | { readonly type: 'forget'; readonly process: ProcessId; readonly what: string; readonly count?: number }
   /** Cuts every link between different groups. Processes that no group names stay connected to each other. */
   | {
       readonly type: 'partition';
@@ -60,6 +62,7 @@ export type Refusal =
   | 'alreadyDown'
   | 'noSuchMessage'
   | 'noSuchTimer'
+  | 'noSuchLoss'
   /** The packet waits for a cut link, so it has no arrival time that could change. */
   | 'heldByCut'
   /** TCP never delivers a message twice. */

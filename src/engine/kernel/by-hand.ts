@@ -44,7 +44,7 @@ export function waitUntil<P extends ProtocolTypes>(world: World<P>, protocol: Pa
 export function withChoice<P extends ProtocolTypes>(world: World<P>, hand: Hand | undefined, act: Act<P>): World<P> {
   if (act.type === 'byHand') return act.isOn ? { ...world, hand: hand ?? { chosen: [], stoppedAt: {} } } : world;
   if (hand === undefined) return world;
-  const stops = act.type === 'crash' || act.type === 'die' || act.type === 'wipe';
+  const stops = act.type === 'crash' || act.type === 'die' || act.type === 'wipe' || act.type === 'forget';
   const stoppedAt = stops ? { ...hand.stoppedAt, [act.process]: world.now } : hand.stoppedAt;
   return { ...world, hand: { chosen: [...hand.chosen, ...chosenBy(act, world)], stoppedAt } };
 }

@@ -18,6 +18,7 @@ import {
 import { stop } from './effects';
 import { boot, type Cast, drain, type Happening, hand } from './happen';
 import { type Instant, instant, type MessageId, type ProcessId, requestId, type StepIndex } from './ids';
+import { diskWithout } from './losses';
 import { putBack, release, transmit, withTail } from './network';
 import { ownValue } from './own-value';
 import type { Effect, ProtocolTypes } from './protocol';
@@ -94,7 +95,9 @@ function change<P extends ProtocolTypes>(
     case 'resume':
       return resume(draft, place, process);
     case 'wipe':
-      return wipe(cast, draft, place, process);
+      return replaceDisk(draft, place, process, cast.protocol.emptyStable(cast.setup.config));
+    case 'forget':
+      return replaceDisk(draft, place, process, diskWithout(cast.protocol, process.disk.stable, act));
     case 'partition':
       return partition(draft, act);
     case 'cut':
@@ -147,13 +150,18 @@ function resume<P extends ProtocolTypes>(draft: Draft<P>, place: number, process
 }
 
 /** A wiped server no longer has the writes that it acked. If it votes again, a committed write can be lost. */
-function wipe<P extends ProtocolTypes>(cast: Cast<P>, draft: Draft<P>, place: number, process: Process<P>): void {
+function replaceDisk<P extends ProtocolTypes>(
+  draft: Draft<P>,
+  place: number,
+  process: Process<P>,
+  stable: P['stable'],
+): void {
   if (isRunning(process)) stop(draft, place, process, 'down');
   const down = draft.processes[place] as Process<P>;
   setProcess(draft, place, {
     ...down,
     earlier: null,
-    disk: { ...down.disk, stable: cast.protocol.emptyStable(cast.setup.config), writing: null, next: null },
+    disk: { ...down.disk, stable, writing: null, next: null },
   });
 }
 

@@ -147,6 +147,17 @@ export interface Auditor<P extends ProtocolTypes> {
   ): readonly [ghost: unknown, violations: readonly Violation[]];
 }
 
+/** A value that a disk can lose, although the protocol relies on it. */
+export interface Loss<P extends ProtocolTypes> {
+  /** The kinds of process that have it. */
+  readonly kinds: readonly P['kind'][];
+  /** The word for several, if a disk can lose one after the other. */
+  readonly plural?: string;
+  /** Returns the same disk if there is nothing to lose. */
+  without(stable: P['stable']): P['stable'];
+}
+export type Losses<P extends ProtocolTypes> = Readonly<Record<string, Loss<P>>>;
+
 export interface Protocol<P extends ProtocolTypes> {
   readonly id: string;
   readonly channels: Readonly<Record<P['channel'], 'stream' | 'datagram'>>;
@@ -161,6 +172,8 @@ export interface Protocol<P extends ProtocolTypes> {
   step(state: P['state'], event: ProcessEvent<P>, now?: Instant): Reaction<P>;
   /** The disk of a new process, or of one whose disk was wiped. */
   emptyStable(config: P['config']): P['stable'];
+  /** What the act `forget` can take from a disk, by name. */
+  readonly losses?: Losses<P>;
   /** The configuration of a process that has its own list of voters. Null if it cannot start with this list. */
   withVoters?(config: P['config'], self: ProcessId, voters: readonly ProcessId[]): P['config'] | null;
   /** What its machines did in earlier revisions of the engine. */

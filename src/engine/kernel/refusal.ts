@@ -2,9 +2,10 @@ import type { Act, Refusal } from './act';
 import type { MessageId } from './ids';
 import { findInFlight, runningTimer } from './intervene';
 import { isFactor, runLimits, wasFactor } from './limits';
+import { lossesOf, mostForgotten } from './losses';
 import type { Protocol, ProtocolTypes } from './protocol';
 import { hasEarlier } from './revision';
-import { isRunning, processOf, type World } from './world';
+import { isRunning, processOf, type Setup, type World } from './world';
 
 /** Returns why the world refuses an act, or null if the act is possible. */
 export function refusal<P extends ProtocolTypes>(world: World<P>, act: Act<P>): Refusal | null {
@@ -68,6 +69,21 @@ export function refusalOfVoters<P extends ProtocolTypes>(
   const { process, voters } = act;
   const isList = voters.length > 0 && new Set(voters).size === voters.length;
   return isList && withVoters(config, process, voters) !== null ? null : 'badVoters';
+}
+
+/** Returns why a process cannot forget what the act names, or null. */
+export function refusalOfLoss<P extends ProtocolTypes>(
+  protocol: Protocol<P>,
+  { processes }: Setup<P>,
+  act: Act<P>,
+): Refusal | null {
+  if (act.type !== 'forget') return null;
+  const kind = processes.find(({ id }) => id === act.process)?.kind;
+  const loss = lossesOf(protocol, kind).find(([name]) => name === act.what)?.[1];
+  if (loss === undefined) return 'noSuchLoss';
+  const { count = 1 } = act;
+  const most = loss.plural === undefined ? 1 : mostForgotten;
+  return Number.isInteger(count) && count >= 1 && count <= most ? null : 'outOfRange';
 }
 
 const isHeld = <P extends ProtocolTypes>(world: World<P>, id: MessageId): boolean =>

@@ -14,7 +14,7 @@ export interface Ending {
   readonly isLost: boolean;
 }
 
-const destructiveActs: ReadonlySet<string> = new Set(['drop', 'die', 'crash', 'wipe']);
+const destructiveActs: ReadonlySet<string> = new Set(['drop', 'die', 'crash', 'wipe', 'forget']);
 
 /** The messages that arrive or get lost in a step. An act destroys messages without naming them all, so its worlds are compared. */
 export function endingsIn(

@@ -48,6 +48,7 @@ export function marksOfAct(
     case 'crash':
     case 'die':
     case 'wipe':
+    case 'forget':
     case 'pause':
       return [
         { ...markOf(act.process, 'fault', `exchange.${act.type}`), life: act.type === 'pause' ? 'paused' : 'down' },

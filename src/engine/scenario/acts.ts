@@ -3,10 +3,12 @@ import type { Act } from '../kernel/act';
 import type { InFlight } from '../kernel/agenda';
 import { unreachable } from '../kernel/assert';
 import type { ProcessId } from '../kernel/ids';
+import { lossesOf } from '../kernel/losses';
 import type { ProtocolTypes } from '../kernel/protocol';
 import type { Trace } from '../kernel/trace';
 import { isRunning, processOf } from '../kernel/world';
 import type { CommandBody, LifeVerb, MessagePattern, Who } from './command';
+import { lossExpected } from './read-forget';
 import { matching, resolveWho } from './resolve';
 
 /** Verbs that change the world. The others run the simulation or check it. */
@@ -33,6 +35,7 @@ export function actsOf<P extends ProtocolTypes>(
     if (id !== null) ids.push(id);
   }
   if (action.verb === 'timer') return actOnTimer(trace, action, ids[0]);
+  if (action.verb === 'forget') return actOnDisk(trace, action, ids[0]);
   return { ok: true, acts: actsOn(trace, action, ids) };
 }
 
@@ -41,6 +44,7 @@ type OnProcesses<P extends ProtocolTypes> = Exclude<
   { readonly pattern: MessagePattern } | { readonly verb: 'by' }
 >;
 type OnTimer<P extends ProtocolTypes> = Extract<Action<P>, { readonly verb: 'timer' }>;
+type OnDisk<P extends ProtocolTypes> = Extract<Action<P>, { readonly verb: 'forget' }>;
 
 function namedIn<P extends ProtocolTypes>(action: OnProcesses<P>): readonly Who[] {
   switch (action.verb) {
@@ -54,6 +58,7 @@ function namedIn<P extends ProtocolTypes>(action: OnProcesses<P>): readonly Who[
       return action.between;
     case 'skew':
     case 'timer':
+    case 'forget':
     case 'request':
       return [action.who];
     default:
@@ -64,7 +69,7 @@ function namedIn<P extends ProtocolTypes>(action: OnProcesses<P>): readonly Who[
 /** The acts for the processes that the command names, in the same order. */
 function actsOn<P extends ProtocolTypes>(
   trace: Trace<P>,
-  action: Exclude<OnProcesses<P>, OnTimer<P>>,
+  action: Exclude<OnProcesses<P>, OnTimer<P> | OnDisk<P>>,
   ids: readonly ProcessId[],
 ): readonly Act<P>[] {
   const [first] = ids;
@@ -93,6 +98,17 @@ function actOnTimer<P extends ProtocolTypes>(
     return { ok: true, acts: [{ type: 'timer', process: process.id, timer: name, after }] };
   const expected = running.length === 0 ? 'scenario.noTimer' : `scenario.timerRunning ${running.sort().join(', ')}`;
   return { ok: false, column: timer.column, found: timer.text, expected };
+}
+
+function actOnDisk<P extends ProtocolTypes>(
+  { protocol, setup }: Trace<P>,
+  { what: { column, text: what }, count }: OnDisk<P>,
+  process: ProcessId | undefined,
+): Meaning<P> {
+  const names = lossesOf(protocol, setup.processes.find(({ id }) => id === process)?.kind).map(([name]) => name);
+  return process !== undefined && names.includes(what)
+    ? { ok: true, acts: [{ type: 'forget', process, what, ...(count > 1 && { count }) }] }
+    : { ok: false, column, found: what, expected: lossExpected(names) };
 }
 
 function inGroups(groups: readonly (readonly Who[])[], ids: readonly ProcessId[]): readonly (readonly ProcessId[])[] {

@@ -23,6 +23,10 @@ export function commandFor<P extends ProtocolTypes>(act: Act<P>, trace: Trace<P>
     case 'resume':
     case 'wipe':
       return `${act.type} ${name(act.process)}`;
+    case 'forget': {
+      const { what, count = 1 } = act;
+      return `forget ${name(act.process)} ${count === 1 ? what : `${entry.protocol.losses?.[what]?.plural ?? what} ${count}`}`;
+    }
     case 'partition':
       return partition(
         act.groups.map((group) => group.map(name)),

@@ -11,6 +11,7 @@ export type CommandBody<P extends ProtocolTypes> =
   | { readonly verb: LifeVerb; readonly who: readonly Who[]; readonly voters?: readonly Who[] }
   /** Lets this time pass, and then resumes the same processes. */
   | { readonly verb: 'pause'; readonly who: readonly Who[]; readonly span: Duration }
+  | { readonly verb: 'forget'; readonly who: Who; readonly what: Word; readonly count: number }
   | { readonly verb: 'partition' | 'regroup'; readonly groups: readonly (readonly Who[])[] }
   | { readonly verb: 'cut'; readonly from: Who; readonly to: Who; readonly bothWays: boolean }
   | { readonly verb: 'heal'; readonly who: readonly Who[] }
@@ -27,7 +28,7 @@ export type CommandBody<P extends ProtocolTypes> =
   | { readonly verb: 'loss'; readonly between: readonly Who[]; readonly share: number }
   | { readonly verb: 'latency'; readonly between: readonly Who[]; readonly range: Range }
   | { readonly verb: 'skew'; readonly who: Who; readonly factor: number }
-  | { readonly verb: 'timer'; readonly who: Who; readonly timer: TimerName; readonly after: Duration }
+  | { readonly verb: 'timer'; readonly who: Who; readonly timer: Word; readonly after: Duration }
   | { readonly verb: 'by'; readonly isByHand: boolean }
   | { readonly verb: 'request'; readonly who: Who; readonly request: P['request'] }
   | { readonly verb: 'run'; readonly until: RunGoal<P> }
@@ -42,8 +43,8 @@ export type Who =
   | { readonly type: 'process'; readonly id: ProcessId; readonly column: number }
   | { readonly type: 'role'; readonly role: string; readonly column: number };
 
-/** The name of a timer. It is looked up when the command runs. */
-export interface TimerName {
+/** The name of a timer or a loss. It is looked up when the command runs. */
+export interface Word {
   readonly column: number;
   readonly text: string;
 }

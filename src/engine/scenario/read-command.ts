@@ -13,6 +13,7 @@ import type { Diagnostic, Place } from './problem';
 import { longestSpan, readDuration, readFactor, readRange, writeDuration } from './quantities';
 import { milestoneNamed, takeCondition, takeMilestone } from './read-condition';
 import { takeExpected } from './read-expectation';
+import { takeForgotten } from './read-forget';
 import { takePattern } from './read-pattern';
 import { type Names, namesOf, sameWho, takeEach, takeWho, whoExpected, whoOf } from './read-who';
 import { lastLiteralRevision, type Tokens, tokenize, tokenizeAsAscii, tokenizeTyped } from './tokens';
@@ -179,6 +180,10 @@ function takeAfter<P extends ProtocolTypes>(reader: Reader<P>, cursor: Cursor, v
       const who = takeWho(cursor, names);
       const factor = who && takeFactor(cursor);
       return who === null || factor === null ? null : { verb, who, factor };
+    }
+    case 'forget': {
+      const who = takeWho(cursor, names);
+      return who && takeForgotten(reader.entry.protocol, reader.setup, cursor, who);
     }
     case 'pause':
       return takePause(cursor, names);

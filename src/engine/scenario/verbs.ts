@@ -18,6 +18,7 @@ export const verbs: readonly VerbHelp[] = [
   help('pause PROCESS... for SPAN', 'pause S2 for 2s', 'pauseFor'),
   help('resume PROCESS...', 'resume S2', 'resume'),
   help('wipe PROCESS...', 'wipe S1', 'wipe'),
+  help('forget PROCESS NAME', 'forget S1 {loss}', 'forget'),
   help('isolate PROCESS...', 'isolate S1', 'isolate'),
   help('partition PROCESS... / PROCESS...', 'partition S1 S2 / S3 S4 S5', 'partition'),
   help('regroup PROCESS... / PROCESS...', 'regroup S1 / S2 S3', 'regroup'),

@@ -38,6 +38,7 @@ const kinds: { readonly [T in AnyAct['type']]: readonly [kind: number, ...fields
   request: [18, 'process', 'request'],
   timer: [19, 'process', 'timer', 'after'],
   byHand: [22, 'isOn'],
+  forget: [24, 'process', 'what'],
 };
 
 export const actTypes: readonly string[] = Object.keys(kinds);
@@ -48,6 +49,8 @@ const addedRequest = 20;
 const regrouping = 21;
 /** A start with a list of voters has one more field. */
 const startWithVoters = [23, 'process', 'voters'] as const;
+/** So has the loss of several entries. */
+const forgetSeveral = [25, 'process', 'what', 'count'] as const;
 
 const anAct = actSchema(v.string());
 
@@ -63,7 +66,8 @@ export function saveAct(
   since: { readonly before: number; readonly now: number },
   { writeRequest }: Pick<Dialect<ProtocolTypes>, 'writeRequest'>,
 ): SavedAct {
-  const [kind, ...names] = act.type === 'start' && act.voters ? startWithVoters : kinds[act.type];
+  const longer = act.type === 'start' && act.voters ? startWithVoters : 'count' in act ? forgetSeveral : null;
+  const [kind, ...names] = longer ?? kinds[act.type];
   const written: Readonly<Record<string, unknown>> =
     act.type === 'request' ? { ...act, request: writeRequest(act.request) } : { ...act };
   const isAdded = act.type === 'request' && act.isAdded === true;
@@ -80,7 +84,11 @@ export function readAct(
   const isAdded = kind === addedRequest;
   const heals = kind === regrouping;
   const plain = isAdded ? kinds.request[0] : heals ? kinds.partition[0] : kind;
-  const type = [...Object.entries(kinds), ['start', startWithVoters] as const].find(([, [number]]) => number === plain);
+  const longer = [
+    ['start', startWithVoters],
+    ['forget', forgetSeveral],
+  ] as const;
+  const type = [...Object.entries(kinds), ...longer].find(([, [number]]) => number === plain);
   if (type === undefined) return null;
   const [name, [, ...names]] = type;
   if (names.length !== fields.length) return null;

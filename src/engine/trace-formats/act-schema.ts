@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { duration, messageId, processId } from '../kernel/ids';
 import { runLimits, wasFactor } from '../kernel/limits';
+import { mostForgotten } from '../kernel/losses';
 import { traceLimits } from './limits';
 
 // Each message is the id of a text and the value of `what`.
@@ -38,7 +39,7 @@ const link = { from: process, to: process };
 
 const onProcess = ['crash', 'die', 'pause', 'resume', 'wipe'] as const;
 const onMessage = ['drop', 'duplicate', 'deliverNow'] as const;
-const others = 'partition, cut, heal, delay, latency, loss, slowLink, slowDisk, skew, timer, byHand, request';
+const others = 'forget, partition, cut, heal, delay, latency, loss, slowLink, slowDisk, skew, timer, byHand, request';
 
 /** All acts of the kernel. `request` is the form in which a client request is saved. */
 export const actSchema = <R extends v.GenericSchema>(request: R) =>
@@ -47,6 +48,7 @@ export const actSchema = <R extends v.GenericSchema>(request: R) =>
     [
       object({ type: v.literal('start'), process, voters: v.exactOptional(named) }),
       object({ type: v.picklist(onProcess), process }),
+      object({ type: v.literal('forget'), process, what: text, count: v.exactOptional(whole(1, mostForgotten)) }),
       object({
         type: v.literal('partition'),
         groups: v.pipe(

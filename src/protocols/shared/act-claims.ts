@@ -111,6 +111,7 @@ function valuesOf<P extends ProtocolTypes>(
     ...(act.type === 'start' && { isAgain: Number(processOf(past.head.world, act.process)?.incarnation) > 1 }),
     ...('from' in act && { from: nameIn(past, act.from), to: nameIn(past, act.to) }),
     ...((act.type === 'cut' || act.type === 'latency') && linkValues(past)),
+    ...(act.type === 'forget' && { what: act.what, count: act.count ?? 1 }),
     ...(act.type === 'byHand' && { isOn: act.isOn }),
     ...('share' in act && { percent: Math.round(act.share * 100) }),
     ...(act.type === 'request' && { request: request(act.request) }),

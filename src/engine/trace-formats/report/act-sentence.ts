@@ -34,6 +34,8 @@ export function actSentence(
     case 'resume':
     case 'wipe':
       return usual();
+    case 'forget':
+      return usual({ what: act.what, count: act.count ?? 1 });
     case 'die':
       return usual({ kind: 'last' });
     case 'start':

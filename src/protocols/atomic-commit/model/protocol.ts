@@ -9,6 +9,7 @@ import { start, step } from '../../shared/machine/step';
 import { openingBalance } from './account';
 import { earlierBehaviours } from './earlier-behaviours';
 import { auditor } from './invariants';
+import { losses } from './losses';
 import { bookCoordinator } from './machines/book-coordinator';
 import { bookParticipant } from './machines/book-participant';
 import { skeenCoordinator } from './machines/skeen-coordinator';
@@ -52,6 +53,7 @@ export const twoPhaseCommit: Protocol<AtomicCommit> = {
   id: 'two-phase-commit',
   rules: rulesOfTwoPhase,
   writable: written.ofTwoPhase,
+  losses,
   milestones: both,
 };
 

@@ -2,6 +2,7 @@ import type { Protocol } from '../../../engine/kernel/protocol';
 import { acceptorMachine } from './acceptor-machine';
 import { auditor } from './invariants';
 import { learnerMachine } from './learner-machine';
+import { losses } from './losses';
 import { proposerMachine } from './proposer-machine';
 import { behaviourOfRoles } from './roles';
 import { rules } from './rules';
@@ -20,5 +21,6 @@ export const paxos: Protocol<Paxos> = {
   milestones: ['prepared', 'promised', 'proposed', 'accepted', 'learned'],
   auditor,
   ...behaviourOfRoles(machines),
+  losses,
   emptyStable: () => ({ used: 0, promised: 0, accepted: null, earlier: [] }),
 };

@@ -7,6 +7,7 @@ import { actions } from './actions';
 import { earlierBehaviours } from './earlier-behaviours';
 import { auditor } from './invariants';
 import { emptyLog } from './log';
+import { losses } from './losses';
 import { rules } from './rules';
 import { serverMachine } from './server-machine';
 import type { Raft, RaftContext } from './state';
@@ -26,6 +27,7 @@ export const raft: Protocol<Raft> = {
   auditor,
   ...behaviourOf<Raft>(serverMachine),
   emptyStable: ({ members }) => ({ term: 0, votedFor: null, log: emptyLog(members), snapshot: emptyMachine }),
+  losses,
   earlier: earlierOf(earlierBehaviours, actions, (earlier, guards) =>
     behaviourOf<Raft>(serverMachine.provide({ actions: asActions(newTurn<Raft, RaftContext>, earlier), guards })),
   ),
