@@ -145,6 +145,8 @@ export async function makeCalls(folder: string): Promise<readonly Call[]> {
     'create /a x\nstat /a\n',
   );
   await call('check rule-prepared-before-yes --crashes 1 --format json', finding);
+  await call('check files/one-transfer.txt --forget record --format json', finding);
+  await call('check files/one-transfer.txt --forget disk --crashes 1 --format json', finding);
   await call('check files/one-transfer.txt --reach "P2 prepared" --reach "P2 aborted" --format json', finding);
   await call(
     'check files/one-transfer.txt --restarts 0 --losses 0 --copies 0 --cuts 0 --slow-writes 1 --format json',

@@ -16,6 +16,7 @@ import {
   Builder,
   ExportDialog,
   FindPage,
+  HarmDialog,
   KeysSheet,
   PageBars,
   PartitionDialog,
@@ -98,6 +99,8 @@ function OpenDialog(): JSX.Element | null {
       return <AddToLecture />;
     case 'keys':
       return <KeysSheet />;
+    case 'harm':
+      return <HarmDialog />;
     case 'partition':
       return <PartitionDialog />;
     case null:

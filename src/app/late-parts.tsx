@@ -41,6 +41,7 @@ export const BranchesDialog = late(
 );
 export const Builder = late(builderOfAll, MissingDialog);
 export const ExportDialog = late(exporting, MissingDialog);
+export const HarmDialog = late(async (page) => (await import('./checker/harm')).harmOver(page), MissingDialog);
 export const KeysSheet = late(keyList, MissingDialog);
 export const PartitionDialog = late(
   async () => (await import('../ui/actions/menu/partition-dialog')).PartitionDialog,

@@ -7,6 +7,10 @@ export interface CheckRequest {
   readonly goal: string | null;
   /** Goals in the words of `expect`, in their order. */
   readonly reach: readonly string[];
+  /** What a crash can also lose. */
+  readonly forget: string | null;
+  /** Whether the user has named nothing else to search for, and no bound. */
+  readonly isOnlyForget: boolean;
   /** Only those that the user has named. */
   readonly faults: Partial<Bounds>;
   /** Null unless the user has named it. */
@@ -32,7 +36,7 @@ const most = {
 };
 
 export const checkOptions = {
-  ...Object.fromEntries([...Object.keys(most), 'goal'].map((name) => [name, { type: 'string' } as const])),
+  ...Object.fromEntries([...Object.keys(most), 'goal', 'forget'].map((name) => [name, { type: 'string' } as const])),
   reach: { type: 'string', multiple: true },
   trial: { type: 'boolean' },
   settled: { type: 'boolean' },
@@ -56,17 +60,22 @@ export function readCheck(
   const { format = 'text', goal = null } = values;
   if (format !== 'text' && format !== 'json') return ['badCheckFormat', String(format), ''];
   const reach = Array.isArray(values.reach) ? values.reach.map(String) : [];
-  const rival = ['goal', 'trial', 'settled'].find((name) => name in values);
+  const rival = ['goal', 'trial', 'settled', 'forget'].find((name) => name in values);
   if (reach.length > 0 && rival !== undefined) return ['rivalOfReach', `--${rival}`, ''];
   const bound = Object.keys(checkOptions).find(
     (name) => name in values && !['trial', 'seconds', 'goal'].includes(name),
   );
   if (values.trial === true && bound !== undefined) return ['boundOfTrial', `--${bound}`, ''];
+  const forget = values.forget === undefined ? null : String(values.forget);
+  if (forget !== null && numbers.crashes === 0) return ['forgetNeedsCrash', '--crashes 0', ''];
+  const hasOther = Object.keys(checkOptions).some((name) => name in values && name !== 'forget' && name !== 'seconds');
   const { detours, rounds = null, seconds = 90 } = numbers;
   return {
     ...{ type: 'check', file, rounds, seconds, format, language },
     goal: goal === null ? null : String(goal),
     reach,
+    forget,
+    isOnlyForget: forget !== null && !hasOther,
     faults: Object.fromEntries(faults.flatMap((name) => (name in numbers ? [[name, numbers[name]]] : []))),
     slowWrites: numbers['slow-writes'] ?? null,
     more: { timers: values['any-time'] === true ? 'anyTime' : 'inTime', ...(detours === undefined ? {} : { detours }) },

@@ -1,8 +1,11 @@
 import { diskSearchPlan, growthForSlowWrites } from '../engine/checker/disk-search';
+import { lossTrialFor } from '../engine/checker/forgetting';
 import { smallSetup, trialFor, trialsOf, widened } from '../engine/checker/question';
 import type { Asked, Model, Plan } from '../engine/contract/model';
 import type { Wanted } from '../engine/contract/reach';
+import { lossPlan } from '../engine/findings/loss-plan';
 import { reachPlan, stoppedAtStart } from '../engine/findings/reach-plan';
+import { isShipped } from '../engine/kernel/code';
 import type { ProcessId } from '../engine/kernel/ids';
 import type { ProtocolTypes } from '../engine/kernel/protocol';
 import { perform } from '../engine/scenario/play';
@@ -16,6 +19,20 @@ export function trialOf(model: Model, script: Script<ProtocolTypes>, request: Ch
   if (!plan && trialFor(model, rulesOff, null)) return { script, plan: planOf(request, model, script) };
   const setup = plan && smallSetup(script.entry, model, plan, rulesOff);
   return plan && setup?.ok ? { script: { ...script, setup: setup.value }, plan } : null;
+}
+
+/**
+ * The search for `--forget`. Alone, it is that of the page, in a small cluster. With another option, or with the user's own rules,
+ * it has the cluster and the requests of the file.
+ */
+export function lossSearchOf(what: string, model: Model, script: Script<ProtocolTypes>, request: CheckRequest) {
+  const position = lossTrialFor(model, { what });
+  const trial = model.lossTrials?.[position];
+  const isAsked = request.isOnlyForget && isShipped(script.setup);
+  const small = isAsked ? lossPlan({ entry: script.entry, model }, position, script.setup).setup : null;
+  if (trial && small) return { script: { ...script, setup: small }, plan: trial, isSmall: true };
+  const plan = planOf({ ...request, faults: { crashes: 1, restarts: 1, ...request.faults } }, model, script);
+  return { script, plan: { ...plan, bounds: { ...plan.bounds, forgets: { what } } }, isSmall: false };
 }
 
 /** A goal brings its own bounds, unless the user names faults. Its requests need a cluster that has settled. */
@@ -109,7 +126,8 @@ export function secondPlanOf(
   first: Plan<ProtocolTypes>,
 ): Plan<ProtocolTypes> | null {
   const { crashes = 0, slowWrites = 0, growth: named = {} } = first.bounds ?? {};
-  if (first.wanted !== undefined || request.slowWrites === 0 || crashes + slowWrites === 0) return null;
+  if (first.wanted !== undefined || request.forget !== null || request.slowWrites === 0 || crashes + slowWrites === 0)
+    return null;
   const plan = diskSearchPlan(model, first);
   if (request.rounds === null) return request.isSettled ? { ...plan, isSettled: true } : plan;
   // A start with a leader would add the rounds of its election.

@@ -38,6 +38,8 @@ interface Told {
   readonly words: Translate;
   readonly scope: Scope;
   readonly hint: Hint | null;
+  /** Whether `--forget` has replaced the cluster of the file. */
+  readonly isSmall: boolean;
   /** The second search, if it has run. */
   readonly disks: { readonly finding: Finding; readonly scope: Scope } | null;
 }
@@ -91,6 +93,7 @@ export function asText(told: Told): Omit<Answer, 'status'> {
   const second = secondLines(told);
   const bounds = [
     ...(told.hint ? [words('cli.again', { isTrial: 'trial' in told.hint })] : []),
+    ...(told.isSmall ? [words('cli.smallForLoss')] : []),
     words('cli.processes', { names: script.setup.processes.map(({ name }) => name) }),
     ...stoppedLines(told),
     ...(variant ? [words('cli.variant', { variant: say(variant) })] : []),

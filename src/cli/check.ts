@@ -1,5 +1,6 @@
 import type { Question } from '../engine/checker/check';
 import { checkBoth } from '../engine/checker/disk-search';
+import { forgettable } from '../engine/checker/forgetting';
 import { mostOfEach } from '../engine/checker/moves';
 import { questionFor } from '../engine/checker/question';
 import type { Searching } from '../engine/checker/search';
@@ -13,7 +14,7 @@ import type { Script } from '../engine/scenario/script';
 import type { ProtocolPackage } from '../protocols/package';
 import { packages } from '../protocols/packages';
 import type { CheckRequest } from './check-arguments';
-import { planOf, planToReach, secondPlanOf, trialOf } from './check-plan';
+import { lossSearchOf, planOf, planToReach, secondPlanOf, trialOf } from './check-plan';
 import { asJson, asText } from './check-report';
 import type { Answer } from './contract';
 import { hintIn } from './counterexample';
@@ -34,7 +35,7 @@ const modelsOf = async (owners: readonly ProtocolPackage[]): Promise<readonly Mo
 
 /** Explores every run of the cluster of a scenario. It does not follow the order of its commands. `notify` gets a line if that takes long. */
 export async function check(request: CheckRequest, notify?: (line: string) => void): Promise<Answer> {
-  const { file, language, goal } = request;
+  const { file, language, goal, forget } = request;
   const words = createTranslator(language);
   const source = readScenario(file);
   if (!source.ok) return refuse(language, source.id, source.values);
@@ -52,6 +53,11 @@ export async function check(request: CheckRequest, notify?: (line: string) => vo
   const goals = model.goals.map(({ id }) => id);
   if (goal !== null && !goals.includes(goal))
     return refuse(language, 'cli.badGoal', { found: goal, goals: goals.join(', ') });
+  const names = forgettable(model);
+  if (forget !== null && !names.includes(forget))
+    return names.length > 0
+      ? refuse(language, 'cli.badLoss', { found: forget, protocol: model.protocol.id, names: names.join(', ') })
+      : refuse(language, 'cli.noLosses', { protocol: model.protocol.id, run: entry.emptyDiskRun ?? 'none' });
   const idle = idleOption(request, model);
   if (idle !== null) return refuse(language, 'cli.idleOption', { found: idle, protocol: model.protocol.id });
   const typed = readWanted(request.reach, { entry, model, setup: read.script.setup }, words);
@@ -61,12 +67,13 @@ export async function check(request: CheckRequest, notify?: (line: string) => vo
   }
   const toReach = typed.wanted.length > 0 ? planToReach(typed.wanted, request, model, read.script) : null;
   const hint = request.isPlain ? hintIn(source.source, read.script, model) : null;
+  const lossSearch = forget === null ? null : lossSearchOf(forget, model, read.script, request);
   const search = request.isTrial
     ? trialOf(model, read.script, request)
-    : {
+    : (lossSearch ?? {
         script: read.script,
         plan: toReach ?? hint?.trial ?? planOf({ ...request, ...hint?.options }, model, read.script),
-      };
+      });
   if (search === null) return refuse(language, 'cli.noTrial', { file });
   const { script, plan } = search;
   // The search knows only today's machines.
@@ -90,7 +97,17 @@ export async function check(request: CheckRequest, notify?: (line: string) => vo
   const seconds = Math.round(performance.now() - start) / 1000;
   const scope = other !== null && finding === second ? other : { ...first, hasSecond: second !== null };
   const disks = second && other && { finding: second, scope: other };
-  const told = { script, model, question: scope, finding, words, scope, hint, disks };
+  const told = {
+    script,
+    model,
+    question: scope,
+    finding,
+    words,
+    scope,
+    hint,
+    disks,
+    isSmall: lossSearch?.isSmall === true,
+  };
   const status = ({ never: 0, found: 1, stopped: 3 } as const)[finding.type];
   return { status, ...(request.format === 'json' ? asJson(told, seconds) : asText(told)) };
 }

@@ -1,3 +1,4 @@
+import { wholeDisk } from '../contract/model';
 import type { Act } from '../kernel/act';
 import type { InFlight } from '../kernel/agenda';
 import type { MessageId, ProcessId } from '../kernel/ids';
@@ -66,6 +67,8 @@ type Datagram = InFlight<Any> & { readonly parcel: { readonly message: Any['mess
 function actOf({ stimulus, before: { self: process } }: Beat): Act<Any> | null {
   if (stimulus.kind === 'request') return { type: 'request', process, request: stimulus.request };
   if (stimulus.kind === 'boot') return { type: 'start', process };
+  if (stimulus.kind === 'forget')
+    return stimulus.what === wholeDisk ? { type: 'wipe', process } : { type: 'forget', process, what: stimulus.what };
   return stimulus.kind === 'crash' ? { type: 'crash', process } : null;
 }
 

@@ -1,7 +1,8 @@
-import type { Model } from '../contract/model';
+import { type Model, wholeDisk } from '../contract/model';
 import { assert } from '../kernel/assert';
 import { callsIn, hasFailed } from '../kernel/code';
 import { type ConnectionId, instant, type ProcessId } from '../kernel/ids';
+import { diskWithout } from '../kernel/losses';
 import type { Effect, ProcessEvent, ProtocolTypes } from '../kernel/protocol';
 import type { Referee, Seen } from '../kernel/referee';
 import type { Setup } from '../kernel/world';
@@ -25,6 +26,8 @@ export interface Body {
   readonly memory: unknown;
   /** It has never run. Its first start is no restart, so it can come at any moment. */
   readonly isNew?: true;
+  /** Its disk has lost something. That happens once in a run, and the budget of faults has no bit left for it. */
+  readonly hasForgotten?: true;
   /** A call of the user's function has failed. That ends the search. */
   readonly hasFailed?: true;
 }
@@ -47,6 +50,8 @@ export interface Dial {
 export type Stimulus =
   | ProcessEvent<Any>
   | { readonly kind: 'boot' | 'crash' | 'goOn' }
+  /** A crash that also takes this from the disk. */
+  | { readonly kind: 'forget'; readonly what: string }
   | ({ readonly kind: 'dialling' } & Dial);
 
 /** A message, or the end of a stream. */
@@ -106,6 +111,7 @@ export function beat({ model, setup }: Cast, before: Body, stimulus: Stimulus): 
   let effects: readonly Effect<Any>[] = [];
   let event: ProcessEvent<Any> | null = null;
   if (stimulus.kind === 'crash') stop(turn);
+  else if (stimulus.kind === 'forget') forget(turn, { model, setup }, stimulus.what);
   else if (stimulus.kind === 'dialling') setTimer(turn, dialTimer(stimulus), [stimulus.timeout, stimulus.timeout]);
   else if (stimulus.kind === 'boot') {
     const { self, disk: stable } = before;
@@ -192,6 +198,13 @@ function stop(turn: Turn): void {
   for (const connection of Object.keys(turn.after.sockets)) hangUp(turn, Number(connection) as ConnectionId);
   for (const timer of turn.after.timers) turn.spans[timer] = null;
   Object.assign(turn.after, { state: null, writes: [], timers: [], listening: [] });
+}
+
+function forget(turn: Turn, { model: { protocol }, setup }: Cast, what: string): void {
+  const { after } = turn;
+  stop(turn);
+  after.disk = what === wholeDisk ? protocol.emptyStable(setup.config) : diskWithout(protocol, after.disk, { what });
+  after.hasForgotten = true;
 }
 
 function setTimer({ after, spans }: Turn, timer: string, span: Span | null): void {

@@ -4,6 +4,7 @@ import type { ProtocolTypes } from '../kernel/protocol';
 import { choiceId } from './audit';
 import { cutLink, emptyLink, type Head, type Link, type Local, type Reaction, type Signal } from './automata';
 import type { Cluster } from './cluster';
+import { forgetters } from './forgetting';
 import type { Arrival, SlowWrite } from './local';
 
 /** Timers that are this close can run out in any order, and before a message arrives. In microseconds. */
@@ -54,6 +55,8 @@ export class Moves {
   readonly #bounds: Bounds;
   readonly #requests: readonly (Asked<ProtocolTypes> & { readonly signal: Signal })[];
   readonly #signals: Readonly<Record<'boot' | 'crash' | 'goOn', Signal>>;
+  /** By position: the crash that loses a value, or null. */
+  readonly #forgets: readonly (Signal | null)[];
   #budget = 0;
   /** What the next ordinary move costs. With a bound on detours, only the first is free. */
   #detour = 0;
@@ -70,6 +73,9 @@ export class Moves {
       crash: signals.of({ kind: 'crash' }),
       goOn: signals.of({ kind: 'goOn' }),
     };
+    this.#forgets = forgetters(cluster.automata.cast, bounds).map((what) =>
+      what === null ? null : signals.of({ kind: 'forget', what }),
+    );
   }
 
   begin(): void {
@@ -238,11 +244,22 @@ export class Moves {
       const { isUp, value } = local;
       if (isUp && this.#mayCrash(local))
         this.#add('step', position, this.#signals.crash, 1 << shifts.crashes, -1, null);
+      this.#forget(position, local);
       if (!isUp && value.isNew) this.#step(position, this.#signals.boot, 0);
       else if (!isUp && this.#has(shifts.restarts)) this.#step(position, this.#signals.boot, 1 << shifts.restarts);
       if (isUp && this.#has(shifts.cuts) && cluster.link(position, (position + 1) % cluster.size) !== cutLink)
         this.#add('cutOff', position, null, 1 << shifts.cuts, -1, null);
     }
+  }
+
+  /** A process that is down has paid for its crash. So a crash in the middle of a step can lose the value too. */
+  #forget(position: number, local: Local): void {
+    const cluster = this.#cluster;
+    const signal = this.#forgets[position];
+    if (!signal || (local.isUp ? !this.#mayCrash(local) : local.value.isNew)) return;
+    for (let other = 0; other < cluster.size; other++) if (cluster.local(other).value.hasForgotten) return;
+    if (cluster.automata.react(local, signal).to.value.disk !== local.value.disk)
+      this.#add('step', position, signal, local.isUp ? 1 << shifts.crashes : 0, -1, null);
   }
 
   /** Adds the restart of a stopped process. Returns false if there is none. */

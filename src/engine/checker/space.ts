@@ -5,6 +5,7 @@ import type { ProtocolTypes } from '../kernel/protocol';
 import type { Trace } from '../kernel/trace';
 import { cutLink } from './automata';
 import { Cluster } from './cluster';
+import { modelWithin } from './forgetting';
 import { type Move, Moves } from './moves';
 import type { Space } from './search';
 import { folder } from './symmetry';
@@ -44,7 +45,7 @@ export function spaceOf(runs: Runs, reductions: Reductions): ClusterSpace {
   const { model, start, requests, bounds, goal, wanted, isOver } = runs;
   const hasCode = start.setup.code !== undefined;
   const machines = hasCode ? { ...model, protocol: start.protocol } : model;
-  const cluster = new Cluster(modelFor(machines, wanted ?? []), start, bounds, goal !== null);
+  const cluster = new Cluster(modelFor(modelWithin(machines, bounds), wanted ?? []), start, bounds, goal !== null);
   const watcher = wanted === undefined ? null : new Watcher(cluster, model, wanted, start, bounds);
   cluster.watcher = watcher;
   const moves = new Moves(cluster, requests, bounds, start.head.world.requests.length);

@@ -45,6 +45,8 @@ export interface ProtocolEntry<P extends ProtocolTypes = ProtocolTypes> {
   readonly annotator?: () => Promise<Annotator<P>>;
   /** Without it, Kill has no When. A table can load on demand, unless it has a star: that gives Kill its name. */
   readonly crashPoints?: CrashTable<P> | (() => Promise<CrashTable<P>>);
+  /** The id of a shipped run in which an empty disk does harm, if the checker has no search for that. */
+  readonly emptyDiskRun?: string;
   /** What a question can name in `draw`. */
   readonly puzzles?: Readonly<Record<string, PuzzleMaker<P>>>;
   /** For a run that was observed in real logs: a scenario that simulates its servers from the last election of `trace` on. */

@@ -32,7 +32,7 @@ export interface Model<P extends ProtocolTypes = ProtocolTypes> {
   essence?(state: P['state']): P['state'];
   /** The fields of states whose lists have no meaningful order. */
   readonly sets?: readonly string[];
-  /** Whether this message can never have an effect on this process again, even after a restart. */
+  /** Whether this message can never have an effect on this process again, even after a restart. It may assume that disks forget nothing. */
   isSpent?(state: P['state'], arrival: MessageEvent<P['message']>): boolean;
   readonly symmetry?: Symmetry<P>;
   /**
@@ -50,6 +50,8 @@ export interface Model<P extends ProtocolTypes = ProtocolTypes> {
   readonly reach?: Reach<P>;
   /** For each safety rule: where its absence shows, or the id of a text that says why the checker cannot show it. */
   readonly trials: Readonly<Record<RuleId, Plan<P> | { readonly whyNot: string }>>;
+  /** Where it shows that a disk must not forget: for each of the protocol's `losses`, and for the whole disk. A plain restart can be the control. */
+  readonly lossTrials?: readonly Plan<P>[];
   /** The id of a text that says why the checker refuses this cluster. Null if it does not. */
   refuses?(setup: Setup<P>): string | null;
   /** The front matter of a cluster that is small enough. */
@@ -89,10 +91,22 @@ export interface Symmetry<P extends ProtocolTypes> {
   readonly fixed: readonly string[];
 }
 
+/** It stands for the act `wipe` among the names of a protocol's `losses`. */
+export const wholeDisk = 'disk';
+
+export interface Forgetting {
+  /** One of the protocol's `losses`, or `wholeDisk`. */
+  readonly what: string;
+  /** Only a process of this kind forgets. By default, any can. */
+  readonly kind?: string;
+}
+
 /** How many faults a run can have, and how free its order is. */
 export interface Bounds {
   readonly crashes: number;
   readonly restarts: number;
+  /** What a process that has crashed can also lose, once in a run. */
+  readonly forgets?: Forgetting;
   /** Lost datagrams, or broken connections. */
   readonly losses: number;
   /** Datagrams that arrive twice. */

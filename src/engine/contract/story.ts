@@ -11,6 +11,7 @@ import type { Elections } from './elections';
 import type { ElectionPart, KeySentences } from './key-sentences';
 import type { LastRequest } from './last-request';
 import type { LogProgress } from './log-progress';
+import type { Forgetting } from './model';
 import type { Proof } from './proof';
 import type { Receipts } from './receipt';
 import type { Ring } from './ring';
@@ -155,6 +156,8 @@ export interface Claim<Kind extends string = string> {
   readonly terms: readonly Term[];
   /** The goal of the checker that it announces. */
   readonly goal?: string;
+  /** What a disk has lost without harm so far. Play offers to search for the harm. */
+  readonly survived?: Forgetting;
   /** Only a run that was observed in real logs has this. */
   readonly proof?: Proof;
 }

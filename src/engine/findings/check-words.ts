@@ -111,6 +111,9 @@ export function limitsSentence(scope: Pick<Scope, 'model' | 'bounds'>, say: Say)
   return bounds.length === 0 ? said('noFaults') : said('atMost', { bounds });
 }
 
+const forgetSentences = ({ forgets }: Bounds): readonly Sentence[] =>
+  forgets === undefined ? [] : [said('forgets', { what: forgets.what, kind: forgets.kind ?? 'none' })];
+
 export const timersSentence = ({ model, bounds: { timers } }: Pick<Scope, 'model' | 'bounds'>): Sentence =>
   said(`timers.${timers === 'inTime' && model.suspicions !== undefined ? 'suspecting' : timers}`);
 
@@ -146,6 +149,7 @@ export function requestsSentence({ entry, requests, start }: Scope, say: Say): S
 /** All bounds in words. */
 export const scopeSentences = (scope: Scope, say: Say): readonly Sentence[] => [
   limitsSentence(scope, say),
+  ...forgetSentences(scope.bounds),
   ...(scope.bounds.faultsOnlyInWrites ? [said('faultsInWrites')] : []),
   // An opening can have requests of its own.
   ...(scope.hasOpening && scope.requests.length === 0 ? [] : [requestsSentence(scope, say)]),
@@ -232,7 +236,7 @@ export function uncheckedSentences(
     // Without connections, the others cannot tell a dead machine from a crashed process.
     ...item('streams', hasStreams(model)),
     ...(hasOpening ? item('opening') : isSettled ? item('start') : item('late', start?.setup.start === 'all')),
-    ...item('kinds'),
+    ...item('kinds', true, { forgets: bounds.forgets !== undefined }),
     ...item('others'),
     ...item('real'),
   ];

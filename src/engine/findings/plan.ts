@@ -132,6 +132,8 @@ function usualPlan({ entry, model }: Subject, inquiry: Inquiry): Plan<Any> {
   const { goal, rule, own, sought } = inquiry;
   if (sought !== undefined && own !== null) return reachPlan(model, own, sought);
   const { goals, trials, counters, usual } = model;
+  const ofLoss = model.lossTrials?.[inquiry.loss ?? -1];
+  if (ofLoss !== undefined) return ofLoss;
   const asked = goals.find(({ id }) => id === goal);
   const rulesOff = rule === null ? (own?.rulesOff ?? []) : [rule];
   if (asked !== undefined) {

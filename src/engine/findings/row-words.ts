@@ -99,7 +99,7 @@ export function flawText({ entry, setup }: Planned, rows: readonly Row[], t: Tra
 
 /** The acts that are faults. */
 const faultOfAct: Readonly<Record<string, Fault>> = {
-  ...{ crash: 'crashes', die: 'crashes', start: 'restarts' },
+  ...{ crash: 'crashes', die: 'crashes', wipe: 'crashes', forget: 'crashes', start: 'restarts' },
   ...{ drop: 'losses', duplicate: 'copies', partition: 'cuts' },
 };
 

@@ -75,3 +75,26 @@ describe('the last sentence', () => {
     expect(restingAt(scenes.at(-1), end)).toBe(scenes.at(-1));
   });
 });
+
+describe('the last sentence after a disk has lost something', () => {
+  function ending(setup, commands) {
+    const { scenes, restingAt, end } = narrated(setup, `run settled; ${commands}`, { hasActed: true });
+    const { says, survived } = restingAt(scenes.at(-1), end).claim;
+    return survived && [t(says), survived.kind, survived.what];
+  }
+  const commit = 'protocol: two-phase-commit';
+
+  it('says that there is no harm so far, and knows the loss', () => {
+    expect(ending(raft, 'forget S2 vote; start S2')).toEqual(['No harm so far.', 'server', 'vote']);
+    expect(ending('servers: 3', 'wipe S1; run 1s; start S1')).toEqual(['No harm so far.', 'participant', 'disk']);
+    expect(ending(commit, 'wipe C; start C')).toEqual(['No harm so far.', 'coordinator', 'disk']);
+  });
+
+  it.each([
+    ['the server is not back', raft, 'forget S2 vote'],
+    ['the user has gone on', raft, 'forget S2 vote; start S2; run settled; crash S3'],
+    ['a property is broken', commit, 'C transfer 10; run until decided C; wipe C; start C'],
+    ['a rule is off', `${raft}, rules: {vote-on-disk: off}`, 'wipe S2; start S2'],
+    ['nothing can show the harm', 'protocol: multi-paxos', 'wipe S2; start S2'],
+  ])('does not if %s', (_, setup, commands) => expect(ending(setup, commands)).toBeUndefined());
+});

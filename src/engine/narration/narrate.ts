@@ -13,6 +13,7 @@ import { withInvitation } from './invitation';
 import { keyScenes, keySentencesOf } from './key-scenes';
 import { lastClaim } from './last-claim';
 import type { NarratedRun, Narration, NarrationOptions, QuickRun } from './narration';
+import { noHarm } from './no-harm';
 import { notesToSay, withNotes } from './notes';
 import { openingScene } from './opening-scene';
 import { pointStory } from './point-story';
@@ -84,10 +85,11 @@ function lastSentence(
 ): Scene {
   if (!hasActed || step < 0) return scene;
   // 12. The newest claim is often a detail. After an act, the user wants to know who leads and why, and what their request came to.
-  const claim = lastClaim(
-    { past: runUpTo(trace, step), entry, told: scene.claim, telling, chosen },
-    createTranslator(language),
-  );
+  const past = runUpTo(trace, step);
+  const claim = lastClaim({ past, entry, told: scene.claim, telling, chosen }, createTranslator(language));
+  // 13. At a calm moment, a disk can forget without harm. The user must not conclude that it always can.
+  const doubted = noHarm(claim, past, entry);
+  if (doubted !== claim) return { ...scene, claim: doubted, writtenBy: 'noHarm' };
   return claim === scene.claim ? scene : { ...scene, claim, writtenBy: 'lastClaim' };
 }
 

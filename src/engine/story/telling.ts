@@ -50,6 +50,7 @@ export type NarrationPass =
   | 'tabOpening'
   | 'withInvitation'
   | 'pointStory'
+  | 'noHarm'
   | 'lastClaim';
 export interface Lane {
   readonly id: ProcessId;

@@ -21,6 +21,7 @@ export const serviceEntry: ProtocolEntry<Service> = {
   replaced: entryOf(zookeeperEntry),
   beforeJoins,
   clients: service.id,
+  emptyDiskRun: 'running-empty-disk',
   joining: async () => (await import('./explain/joining/joining')).joining,
   annotator: async () => (await import('./explain/annotator')).annotator,
   crashPoints: async () => (await import('./explain/crash-points')).crashTable,

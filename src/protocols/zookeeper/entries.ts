@@ -20,6 +20,7 @@ export const zookeeperEntry: ProtocolEntry<ZooKeeper> = {
   firstView: 'states',
   sheets: ['votes', 'requests', 'catch-up', 'start-up'],
   clients: 'zookeeper-service',
+  emptyDiskRun: 'running-empty-disk',
   znodes: async () => (await import('./explain/znodes')).znodes,
   annotator: async () => (await import('./explain/annotator')).annotator,
   crashPoints: async () => (await import('./explain/crash-points')).crashTable,

@@ -1,5 +1,6 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { Decided } from '../../engine/checker/decided';
+import type { Forgetting } from '../../engine/contract/model';
 import type { AnyTrace } from '../../engine/runs/any-trace';
 import type { ScenarioSource } from '../../engine/runs/registry';
 import type { Language, Manner, PlayerState, PlayerStore } from '../player/contract';
@@ -22,6 +23,7 @@ export type DialogId =
   | 'share'
   | 'lecture'
   | 'keys'
+  | 'harm'
   | OverviewId
   | 'partition';
 
@@ -29,6 +31,8 @@ export type DialogId =
 export interface DialogOptions {
   /** The words of a search, and the number of processes in them. "Edit the start" begins with them. */
   readonly cluster?: { readonly query: string; readonly size: number | null };
+  /** The loss whose harm the checker looks for. */
+  readonly loss?: Forgetting;
   /** The search opens with the user's own runs or the tools, and not with its questions. */
   readonly list?: 'own' | 'tools';
   /** The search as the user has left it, and the key of the chosen result. Back returns to it. */

@@ -25,6 +25,8 @@ import { presenting } from './talk/presenting';
 export interface Opening extends Titled {
   /** Without this, the same acts with all rules on stand next to a run that lacks a rule. */
   readonly isAlone?: boolean;
+  /** It shows every act, because the user has not seen its list of steps. */
+  readonly isWhole?: boolean;
   /** Another run for the same answer, which nobody can tell from this one at first. It stands next to it. */
   readonly alike?: Titled;
   /** A scenario to play next to it, from the beginning. */
@@ -46,7 +48,7 @@ export function openFinding(page: PageStore, opening: Opening, workshop: Worksho
   setWorkbench(false);
   moveOn(() => {
     first.getState().open(source);
-    first.getState().seek(startBefore(found, first.getState()));
+    first.getState().seek(startBefore(opening, first.getState()));
     const state = first.getState();
     const origin = { ...opening.origin, scenario: state.scenario, route: where.route };
     const second = beside && runOfScenario(beside, workshop, state);
@@ -118,10 +120,10 @@ const leadIn = 3;
 /** A shorter beginning is played whole, because it introduces the processes. */
 const longBeginning = 8;
 
-function startBefore({ crux, run, past }: FoundRun, state: PlayerState): Instant {
+function startBefore({ found: { crux, run, past }, isWhole }: Opening, state: PlayerState): Instant {
   const { telling, opening } = toldRun(state);
   // An audience has not read the list, so it must see every act.
-  const point = presenting.get().isOn ? run.acts[0] : (crux ?? opening);
+  const point = presenting.get().isOn || isWhole ? run.acts[0] : (crux ?? opening);
   const before = toArray(telling.scenes).filter(
     ({ step }) => step < Math.min(point?.step ?? 0, crux?.step ?? run.steps),
   );

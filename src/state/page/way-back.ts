@@ -21,7 +21,8 @@ export function openerOf(where: Whereabouts): Route | null {
   // A reload forgets the origin, but not the rule.
   if (origin === null) return pair?.crux ? checkRoute(checkDialogs.rule) : null;
   const { route } = origin;
-  if (route.screen === 'play') return null;
+  // A run that answers a question about the user's own run leads back to that.
+  if (route.screen === 'play') return origin.about !== undefined && pair === null ? route : null;
   // The checker, the editor of rules and the course open two runs themselves. Any other pair is the user's own.
   return pair === null || isChecker(route) || route.screen === 'rule' || factsOf(route).frame === 'course'
     ? route

@@ -4,20 +4,21 @@ import type { Question } from '../../../engine/checker/check';
 import type { ProtocolEntry } from '../../../engine/contract/entry';
 import type { Inquiry } from '../../../engine/findings/inquiry';
 import { glance, patience, type Report, type StartJob } from '../../../engine/findings/job';
+import { lossPlan } from '../../../engine/findings/loss-plan';
 import { type Planned, planned, type Subject, subjectOf, whyNot } from '../../../engine/findings/plan';
-import { givenText, harmText, linesOf, needsText, replayIn } from '../../../engine/findings/row-words';
 import type { RuleRow } from '../../../engine/findings/rule-rows';
-import { bugsText, dangerText, ownCheckText, ruleText } from '../../../engine/findings/words';
+import { bugsText, ownCheckText, ruleText } from '../../../engine/findings/words';
 import { useWords } from '../../../engine/i18n/use-words';
 import type { RuleId } from '../../../engine/kernel/protocol';
 import { openInquiry } from '../../../state/page/checking';
 import { usePageStore } from '../../../state/page/use-page';
 import { usePlayerStore } from '../../../state/player/use-player';
-import { Chevron } from '../../../ui/controls/chevron';
 import type { Checker } from './checker-ports';
 import { chosenProtocol, useKeptProtocol } from './chosen-protocol';
+import { LossRows } from './loss-rows';
 import { NoModel } from './no-model';
 import { ProtocolChoice } from './protocol-choice';
+import { SearchResult } from './search-result';
 import { knownFinding, startSearch } from './use-search';
 
 interface TableProps {
@@ -73,15 +74,17 @@ function Rows({ subject, checker, marked }: RowsProps): JSX.Element {
   const page = usePageStore();
   const { entry, model } = subject;
   const rows = useMemo(() => rowsOf(subject), [subject]);
+  const losses = useMemo(() => (model.lossTrials ?? []).map((_, i) => lossPlan(subject, i)), [subject, model]);
   const [reports, setReports] = useState<ReadonlyMap<Question, Report>>(new Map());
   useEffect(() => {
-    const questions = rows
+    const plans = rows
       .toSorted((a, b) => Number(b.rule === marked) - Number(a.rule === marked))
-      .flatMap(({ plan }) => plan?.question ?? []);
+      .map(({ plan }) => plan);
+    const questions = [...plans, ...losses].flatMap((plan) => plan?.question ?? []);
     return searchAll(checker.start, questions, (question, report) =>
       setReports((all) => new Map(all).set(question, report)),
     );
-  }, [checker.start, rows, marked]);
+  }, [checker.start, rows, losses, marked]);
   const markedRow = useRef<HTMLTableRowElement>(null);
   useEffect(() => {
     // The dialog opens only after this effect, and then scrolls to its heading.
@@ -116,7 +119,7 @@ function Rows({ subject, checker, marked }: RowsProps): JSX.Element {
             <td data-heading={t('check.table.without')}>
               {plan?.question ? (
                 <button type="button" onClick={() => open(rule)}>
-                  <Result plan={plan} report={reportOn(plan.question, reports)} />
+                  <SearchResult plan={plan} report={reportOn(plan.question, reports)} />
                 </button>
               ) : (
                 t(whyNot(model, rule) ?? 'check.impossible')
@@ -125,6 +128,7 @@ function Rows({ subject, checker, marked }: RowsProps): JSX.Element {
           </tr>
         ))}
       </tbody>
+      <LossRows {...{ entry, checker }} plans={losses} reportOn={(question) => reportOn(question, reports)} />
     </table>
   );
 }
@@ -170,31 +174,4 @@ export function searchAll(
   };
   next();
   return () => cancel();
-}
-
-function Result({ plan, report }: { readonly plan: Planned; readonly report: Report | undefined }): JSX.Element {
-  const t = useWords();
-  const finding = report?.type === 'finding' ? report.finding : null;
-  // This plays the run, and the table renders at each report of another row.
-  const harm = useMemo(
-    () => finding?.type === 'found' && harmText(plan, finding.what, linesOf(plan, replayIn(plan, finding), t), t),
-    [plan, finding, t],
-  );
-  if (report?.type === 'failure') return <>{`${t('check.failure')} ${report.message}`}</>;
-  const count = report?.type === 'progress' ? report.progress.standsFor : null;
-  return (
-    <>
-      {finding === null ? (
-        <small>{count === null ? t('check.running') : t('check.table.soFar', { count })}</small>
-      ) : (
-        <span>
-          {harm || t(`check.table.${finding.type}`)}
-          <Chevron />
-        </span>
-      )}
-      <small>{plan.start && dangerText({ entry: plan.entry, run: plan.start }, t)}</small>
-      <small>{finding?.type === 'found' && needsText(plan, finding, t)}</small>
-      <small>{givenText(plan, t)}</small>
-    </>
-  );
 }

@@ -1,7 +1,8 @@
-import { type Model, modelOf, type Plan, type Stake } from '../../../engine/contract/model';
+import { type Model, modelOf, type Plan, type Stake, wholeDisk } from '../../../engine/contract/model';
 import { processId } from '../../../engine/kernel/ids';
 import { toArray } from '../../../engine/kernel/vector';
 import { isRunning, nameIn, type World } from '../../../engine/kernel/world';
+import { forgetting } from '../../shared/forgetting';
 import { withRules } from '../../shared/with-rules';
 import { decisionAt, isBlocked, isParticipant, placeOf } from '../model/processes';
 import { threePhaseCommit, twoPhaseCommit } from '../model/protocol';
@@ -134,6 +135,10 @@ export const twoPhase: Commit = {
     // If all participants guessed alike, guessing would look better than waiting.
     'in-doubt-waits': { goal: 'two-outcomes', reaches: { 'two-outcomes': {} }, bounds: { crashes: 1 } },
   },
+  lossTrials: [
+    ...['record', wholeDisk].map((what) => ({ what, kind: 'coordinator' })),
+    ...['record', wholeDisk].map((what) => ({ what, kind: 'participant' })),
+  ].map(({ kind, what }) => ({ fields: { participants: 2 }, bounds: forgetting(kind, what) })),
 };
 
 const skeen = variant('skeen');

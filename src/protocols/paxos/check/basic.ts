@@ -1,4 +1,5 @@
-import type { Model } from '../../../engine/contract/model';
+import { type Model, type Plan, wholeDisk } from '../../../engine/contract/model';
+import { forgetting } from '../../shared/forgetting';
 import { withRules } from '../../shared/with-rules';
 import { paxos } from '../model/protocol';
 import type { Paxos, PaxosSnapshot } from '../model/state';
@@ -9,6 +10,16 @@ function essence(state: PaxosSnapshot): PaxosSnapshot {
   const { places, context } = withoutOldAnswers(state);
   return { places, context: places.learner === 'informed' ? { ...context, heard: {} } : context };
 }
+
+/** A proposer uses its ballot again for another value. Only a second copy of an old promise lets it get that far. */
+const reusesBallot = (what: string): Plan<Paxos> => ({
+  fields: { proposers: 1 },
+  requests: ({ config }) =>
+    config.proposers
+      .slice(0, 1)
+      .flatMap((to) => ['x', 'y'].map((value) => ({ to, request: { type: 'propose', value } }))),
+  bounds: { ...forgetting('proposer', what), copies: 1, growth: { ballots: 1 } },
+});
 
 export const basicModel: Model<Paxos> = {
   ...oneValue<Paxos>(),
@@ -39,6 +50,10 @@ export const basicModel: Model<Paxos> = {
     'promise-on-disk': { bounds: { crashes: 1, restarts: 1, detours: 3 } },
     'one-value-a-ballot': {},
   },
+  lossTrials: [
+    ...['promise', 'accepted', wholeDisk].map((what) => ({ bounds: forgetting('acceptor', what) })),
+    ...['ballot', wholeDisk].map(reusesBallot),
+  ],
 };
 
 /** No machine asks for the rule about quorums, because it is about their sizes. */

@@ -1,7 +1,8 @@
-import type { Asked, Goal, Model, Plan } from '../../../engine/contract/model';
+import { type Asked, type Goal, type Model, type Plan, wholeDisk } from '../../../engine/contract/model';
 import { duration, processId } from '../../../engine/kernel/ids';
 import { inFlight } from '../../../engine/kernel/intervene';
 import { isRunning } from '../../../engine/kernel/world';
+import { forgetting } from '../../shared/forgetting';
 import { goalsOf, isolate } from '../../shared/goals';
 import { isWrite } from '../model/commands';
 import type { SafetyRule } from '../model/rules';
@@ -89,6 +90,16 @@ const twoLoneEntries: Plan<Raft> = {
   ],
   bounds: { restarts: 1, cuts: 1, detours: 0, ...growth(2, 1) },
 };
+
+/** Section 3.8. The last one is the control: a server learns its commit index again. */
+export const lossTrials: readonly Plan<Raft>[] = [
+  { requests: none, bounds: forgetting('server', 'vote') },
+  // With more orders, the shortest run begins an election before the write, and is harder to follow.
+  { isSettled: true, bounds: { ...forgetting('server', 'entry'), detours: 0 } },
+  // Without the goal, the shortest run loses only the empty entry of a leader.
+  { isSettled: true, goal: 'lost-write', bounds: { ...forgetting('server', wholeDisk), detours: 1 } },
+  { isSettled: true, bounds: returns },
+];
 
 export const trials: Readonly<Record<SafetyRule, Plan<Raft>>> = {
   'one-vote-a-term': { requests: none },
