@@ -23,22 +23,28 @@ export async function makeCrashScreens(visit: Visit, folder: string): Promise<re
   return samples;
 }
 
-/** For each protocol, a link to its last point, with the ids in its panel. A point that is merged with another there gets its own link. */
+/** For each protocol, a link to its last point, with the ids in its panel. A point that is merged with another there, or kills a follower, gets its own link. */
 async function typedLinks(visit: Visit): Promise<readonly Unseen[]> {
   const points = (await loadSearchLibrary()).tools.flatMap(({ crashPoint }) => crashPoint ?? []);
   const made: Unseen[] = [];
   for (const run of new Set(points.map((point) => point.run))) {
-    const listed = await visit(async (page) => {
-      await page.goto(`/#scenario=${run}&crash-points=1`);
-      await page.getByTestId('crash-panel').waitFor();
-      return pointIdsOn(page);
-    });
+    const listed = await listedAt(visit, `#scenario=${run}&crash-points=1`, '[data-testid=crash-panel]');
     const linked = points.filter((point) => point.run === run && !listed.slice(0, -1).includes(point.id));
-    for (const { id } of linked)
-      made.push({ kind: 'crash points', link: `#scenario=${run}&crash=${id}`, item: listed.join(' ') });
+    for (const { id } of linked) {
+      const link = `#scenario=${run}&crash=${id}`;
+      const ids = await listedAt(visit, link, '[data-testid^=point-][aria-current]');
+      made.push({ kind: 'crash points', link, item: ids.join(' ') });
+    }
   }
   return made;
 }
+
+const listedAt = (visit: Visit, link: string, awaited: string): Promise<readonly string[]> =>
+  visit(async (page) => {
+    await page.goto(`/${link}`);
+    await page.locator(awaited).waitFor();
+    return pointIdsOn(page);
+  });
 
 async function sharePlayedPoint(page: Page): Promise<string> {
   await page.goto('/#scenario=s-2pc-1&crash=all-voted');

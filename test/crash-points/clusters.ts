@@ -41,7 +41,7 @@ export const summaryOf = ({ during, after }: CrashOutcome): string =>
   `${during.heard}, ${fateOf(during)}, ${fateOf(after)}`;
 
 /** The sheet with all outcomes, computed at once. Null if the protocol has no crash points. */
-export async function crashSheetOf(state: PlayerState): Promise<CrashSheet | null> {
+export async function crashSheetOf(state: PlayerState, role = 'leader'): Promise<CrashSheet | null> {
   const table = await loadCrashTable(state.entry);
-  return table && finish(fillSheet(state, table));
+  return table && finish(fillSheet(state, table, role));
 }

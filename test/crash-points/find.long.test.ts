@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { allPoints } from '../../src/engine/contract/crash-point';
 import { languages } from '../../src/engine/i18n/languages';
 import { createTranslator } from '../../src/engine/i18n/translator';
 import { loadCrashTable } from '../../src/engine/runs/crash-points/list';
@@ -13,9 +14,14 @@ const entries = library.entries.filter(
 it.each(languages)('the search finds each crash point by its name in %s', async (language) => {
   expect(entries.length).toBeGreaterThan(5);
   for (const entry of entries)
-    for (const { id, name } of (await loadCrashTable(entry)).points) {
+    for (const { id, name } of allPoints(await loadCrashTable(entry))) {
       // Up to three protocols and a question share a name.
       const first = search(shippedIndex('en'), createTranslator(language)(name)).slice(0, 4);
       expect(first.map((result) => result.id)).toContain(`overview-crash-${entry.protocol.id}-${id}`);
     }
+});
+
+it('the search finds a point of a follower by a description', () => {
+  const found = search(shippedIndex('en'), 'follower crashes after it stored an entry but before it answered');
+  expect(found.slice(0, 5).map((result) => result.id)).toContain('overview-crash-raft-follower-saved');
 });

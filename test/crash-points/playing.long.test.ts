@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { tabRuns } from '../../src/app/protocol-tabs';
 import { entries } from '../../src/cli/entries';
 import { shippedScenarios } from '../../src/cli/shipped';
+import { allPoints } from '../../src/engine/contract/crash-point';
 import { createTranslator } from '../../src/engine/i18n/translator';
 import { last, toArray } from '../../src/engine/kernel/vector';
 import { loadCrashTable } from '../../src/engine/runs/crash-points/list';
@@ -47,7 +48,8 @@ describe('a crash point', () => {
     'of %s ends as the panel has said, makes a vote without an earlier request, and comes back from every format',
     async (id) => {
       const get = (id === 'service' ? idleCluster(id) : openTab(id)).getState;
-      for (const { point, outcome } of (await crashSheetOf(get())).rows) {
+      const sheets = [await crashSheetOf(get()), await crashSheetOf(get(), 'follower')];
+      for (const { point, outcome } of sheets.flatMap(({ rows }) => rows)) {
         expect(await get().playPoint(point.id), point.id).toBe(true);
         expect([stepAtPlayhead(get()).occurrence.act.type, get().isPlaying]).toEqual(['request', true]);
         expectAtEnd(get, outcome.during);
@@ -191,7 +193,7 @@ describe('a crash point', () => {
     const get = idleCluster('zookeeper').getState;
     const state = get();
     const known = [];
-    const work = fillSheet(state, await loadCrashTable(state.entry), ({ rows }) =>
+    const work = fillSheet(state, await loadCrashTable(state.entry), 'leader', ({ rows }) =>
       known.push(rows.filter(({ outcome }) => outcome).length),
     );
     const pauses = [...work].length;
@@ -204,7 +206,7 @@ describe('a crash point', () => {
     const reference = readFileSync('docs/reference/crash-points.md', 'utf8');
     const tables = await Promise.all(entries.map(loadCrashTable));
     expect(entries.flatMap(({ protocol }, i) => (tables[i] ? [] : protocol.id))).toEqual(['fast-paxos']);
-    for (const { id, name, phase, isStar } of tables.flatMap((table) => table?.points ?? [])) {
+    for (const { id, name, phase, isStar } of tables.flatMap((table) => (table ? allPoints(table) : []))) {
       expect(reference).toContain(`${isStar ? '★ ' : ''}\`${id}\``);
       for (const text of [name, phase.name]) {
         expect(createTranslator('en')(text)).not.toContain(text.id);

@@ -52,8 +52,10 @@ describe.each(tabSources)('under every preset and loss, $id', (tabRun) => {
     for (const { name, loss, source } of networks.filter(isTried)) {
       const get = playedToEnd(source);
       const table = await loadCrashTable(get().entry);
-      const missed = table === null ? [] : finish(draftSheet(get(), table)).rows.filter((row) => !row.isReachable);
-      expect(missed.length, name).toBeLessThanOrEqual(loss < 0.3 ? 0 : 1);
+      for (const role of table === null ? [] : ['leader', 'follower']) {
+        const missed = finish(draftSheet(get(), table, role)).rows.filter((row) => !row.isReachable);
+        expect(missed.length, `${name}, ${role}`).toBeLessThanOrEqual(loss < 0.3 ? 0 : 1);
+      }
 
       expect(pressButton(get(), 'kill'), name).toBe(hasLeader);
       get().toEnd();

@@ -11,11 +11,13 @@ import type { Fate, Heard } from './receipt';
 export interface CrashTable<P extends ProtocolTypes = ProtocolTypes> {
   /** In the order of time. */
   readonly points: readonly CrashPoint<P>[];
+  /** The moments at which a process dies that is not in charge. Each has a `victim`. */
+  readonly followers?: { readonly role: 'follower' | 'participant'; readonly points: readonly CrashPoint<P>[] };
   /** What texts call the request. */
   readonly request: 'write' | 'transfer' | 'proposal' | 'order';
   /** The id of a table that compares more faults of this protocol, as in `#table=ID`. */
   readonly comparison?: string;
-  /** A repair would settle nothing. Only the next request shows the result. */
+  /** After the leader's death, a repair would settle nothing. Only the next request shows the result. */
   readonly needsNextRequest?: true;
   /** What a process has made of the request. Null if it takes no part, such as a client. */
   stateOf(process: Process<P>, progress: Progress<P>, fate: Fate | null): MemberState | null;
@@ -37,10 +39,18 @@ export interface CrashPoint<P extends ProtocolTypes = ProtocolTypes> {
   readonly headline?: Sentence;
   /** More values for the headline, as they are just after the fault. */
   headlineValues?(past: Trace<P>): Facts;
+  /** Tells the restart of the victim, if the story would not say what it finds on its disk. It gets the `name` of the victim. */
+  readonly restartHeadline?: Sentence;
+  /** Why the client has its OK although the victim is dead. It gets the `name` too. */
+  readonly whyUnnoticed?: Sentence;
+  /** What the victim has found and done since its restart, for the end of the story. Null if it has not finished. */
+  recovery?(atFault: Progress<P>, now: Progress<P>, fate: Fate | null): Recovery | null;
   /** Neighbours in one phase have the same object. */
   readonly phase: CrashPhase;
   /** `die` cuts the power, which also loses the messages on their way. `cut` isolates the participant that Split would. */
   readonly fault: 'crash' | 'die' | 'cut';
+  /** The follower that the fault strikes, or null if there is none. It is asked after each step. Without this, the leader dies. */
+  victim?(progress: Omit<Progress<P>, 'victim'>): ProcessId | null;
   /** The fault strikes after the first step at which this is true. */
   when(progress: Progress<P>): boolean;
   /** Whether this message must not arrive before the fault. */
@@ -59,6 +69,25 @@ export interface CrashPoint<P extends ProtocolTypes = ProtocolTypes> {
   nameIn?(world: World<P>): Sentence | null;
 }
 
+/** Who dies: the process that is in charge, or another one. */
+export type CrashRole = 'leader' | 'follower';
+
+export const roleOf = ({ victim }: CrashPoint): CrashRole => (victim === undefined ? 'leader' : 'follower');
+
+export const allPoints = ({ points, followers }: CrashTable): readonly CrashPoint[] => [
+  ...points,
+  ...(followers?.points ?? []),
+];
+
+/** Whether the sequel of a point is another request, and not a repair. */
+export const needsNextRequest = (table: CrashTable, role: CrashRole): boolean =>
+  table.needsNextRequest === true && role === 'leader';
+
+export interface Recovery {
+  readonly says: Sentence;
+  readonly because: Sentence;
+}
+
 export interface CrashPhase {
   readonly name: Sentence;
   /** From here on, no crash can undo the request. */
@@ -73,6 +102,8 @@ export interface Progress<P extends ProtocolTypes = ProtocolTypes> {
   readonly world: World<P>;
   /** From that of the request on. */
   readonly steps: readonly Step<P>[];
+  /** The process that is in charge of the request. */
+  readonly leader: ProcessId;
   /** The process that the fault strikes. */
   readonly victim: ProcessId;
   /** How often the user has chosen "Try again". */

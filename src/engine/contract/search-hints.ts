@@ -1,4 +1,5 @@
 import type { Sentence } from '../kernel/sentence';
+import type { CrashRole } from './crash-point';
 import type { SheetName } from './sheet-names';
 
 /** What the search knows about a protocol besides its texts. The keys are links as in a lesson, such as `run:ops-1`. A flash card counts as a question. */
@@ -34,7 +35,10 @@ export interface Tool {
   /** The sheet of the view Inside that it shows in place of a dialog. If the current run lacks that, the shipped `run` opens. */
   readonly sheet?: { readonly name: SheetName; readonly run: string };
   /** The crash point that it plays in place of a dialog. If the current run has another protocol, the shipped `run` opens. */
-  readonly crashPoint?: Readonly<Record<'id' | 'protocol' | 'run', string>> & { readonly name: Sentence };
+  readonly crashPoint?: Readonly<Record<'id' | 'protocol' | 'run', string>> & {
+    readonly name: Sentence;
+    readonly role: CrashRole;
+  };
   /** The text of the button that opens it. */
   readonly labelId: string;
   /** The text of its most important answer. */

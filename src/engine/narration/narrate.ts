@@ -16,6 +16,7 @@ import type { NarratedRun, Narration, NarrationOptions, QuickRun } from './narra
 import { noHarm } from './no-harm';
 import { notesToSay, withNotes } from './notes';
 import { openingScene } from './opening-scene';
+import { pointEnd } from './point-end';
 import { pointStory } from './point-story';
 import { quickRunWith } from './quick-run';
 import { readingAloud } from './reading-time';
@@ -81,7 +82,7 @@ function lastSentence(
   step: StepIndex,
   { trace, telling }: { readonly trace: AnyTrace; readonly telling: Telling },
   entry: ProtocolEntry,
-  { hasActed, chosenRequest: chosen, language }: NarrationOptions,
+  { hasActed, chosenRequest: chosen, language, point }: NarrationOptions,
 ): Scene {
   if (!hasActed || step < 0) return scene;
   // 12. The newest claim is often a detail. After an act, the user wants to know who leads and why, and what their request came to.
@@ -90,6 +91,9 @@ function lastSentence(
   // 13. At a calm moment, a disk can forget without harm. The user must not conclude that it always can.
   const doubted = noHarm(claim, past, entry);
   if (doubted !== claim) return { ...scene, claim: doubted, writtenBy: 'noHarm' };
+  // 14. A follower's death hardly shows, and its return is over in a moment.
+  const ending = point === null ? claim : pointEnd(claim, point, past);
+  if (ending !== claim) return { ...scene, claim: ending, writtenBy: 'pointEnd' };
   return claim === scene.claim ? scene : { ...scene, claim, writtenBy: 'lastClaim' };
 }
 

@@ -8,6 +8,7 @@ import { lengthOf, secondAt } from '../story/reading';
 import type { Telling } from '../story/telling';
 import type { KeyScene } from './key-scenes';
 import type { NarratedPoint, QuickRun } from './narration';
+import { restartStep } from './point-end';
 import { withElectionAt, withHeadline, withShortElection } from './point-keys';
 
 /** The whole run. That of the point ends with its fault. */
@@ -34,10 +35,15 @@ export function pointStory(
     keys.filter(({ step }) => step < struckAt),
     played,
   );
-  const after = keys.filter(({ step }) => step >= end);
+  const after = withRestart(
+    keys.filter(({ step }) => step >= end),
+    played,
+    run.trace,
+  );
   const told = keys
     .filter(({ step }) => step >= struckAt && step < end)
     .map((key) => ({ ...(headline && key.step === struckAt ? withHeadline(key, headline) : key), isBrief: true }));
+  if (point.victim !== undefined) return [...before, ...told, ...after];
   const own = withElection(told, played, run);
   const whole = [...before, ...own, ...after];
   const { electionPart, buttons } = played.start.entry.story;
@@ -68,6 +74,14 @@ function withAnnouncement(keys: readonly KeyScene[], played: NarratedPoint): rea
     claim: { ...key.claim, says, because: key.claim.says },
     writtenBy: 'pointStory',
   });
+}
+
+function withRestart(keys: readonly KeyScene[], played: NarratedPoint, trace: AnyTrace): readonly KeyScene[] {
+  const { point, world, victim } = played;
+  if (point.restartHeadline === undefined) return keys;
+  const says = { ...point.restartHeadline, values: { name: nameIn(world, victim) } };
+  const step = restartStep(played, trace);
+  return keys.map((key) => (key.step === step ? withHeadline(key, says) : key));
 }
 
 function withElection(keys: readonly KeyScene[], { trace, start }: NarratedPoint, run: ToldTrace): readonly KeyScene[] {

@@ -1,3 +1,4 @@
+import { allPoints } from '../contract/crash-point';
 import type { ProtocolEntry } from '../contract/entry';
 import type { Sentence } from '../kernel/sentence';
 import { loadCrashTable } from '../runs/crash-points/list';
@@ -33,8 +34,9 @@ export async function crashLinkProblem(link: CrashLink, entry: ProtocolEntry): P
   if (panel !== null && !['0', '1', 'all'].includes(panel))
     return { id: 'sharing.problem.crashPanel', values: { found: quoted(panel) } };
   if (point === null && !opensPanel(link)) return null;
-  const ids = (await loadCrashTable(entry))?.points.map(({ id }) => id);
-  if (ids === undefined) return { id: 'sharing.problem.noCrashPoints', values: {} };
+  const table = await loadCrashTable(entry);
+  if (table === null) return { id: 'sharing.problem.noCrashPoints', values: {} };
+  const ids = allPoints(table).map(({ id }) => id);
   if (point === null || ids.includes(point)) return null;
   return { id: 'sharing.problem.crashPoint', values: { found: quoted(point), expected: ids.join(', ') } };
 }

@@ -51,6 +51,7 @@ export type NarrationPass =
   | 'withInvitation'
   | 'pointStory'
   | 'noHarm'
+  | 'pointEnd'
   | 'lastClaim';
 export interface Lane {
   readonly id: ProcessId;

@@ -1,5 +1,6 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
+import type { CrashRole } from '../../engine/contract/crash-point';
 import type { PageStore } from './contract';
 import { isViewFull, setViewFull } from './full-view';
 
@@ -8,9 +9,11 @@ interface CrashPanel {
   readonly isOpen: boolean;
   /** Whether it also shows the outcomes that the user has not watched. */
   readonly showsAll: boolean;
+  /** Whose points it lists. */
+  readonly role: CrashRole;
 }
 
-const store = createStore<CrashPanel>()(() => ({ isOpen: false, showsAll: false }));
+const store = createStore<CrashPanel>()(() => ({ isOpen: false, showsAll: false, role: 'leader' }));
 
 /** Whether the current run has the panel. The Workbench and two runs have none. */
 export function showsCrashPanel(page: PageStore): boolean {
@@ -26,6 +29,10 @@ export function setCrashPanelOpen(isOpen: boolean): void {
   if (isOpen) setViewFull(false);
   store.setState({ isOpen });
 }
+
+export const crashRole = (): CrashRole => store.getState().role;
+export const useCrashRole = (): CrashRole => useStore(store, ({ role }) => role);
+export const setCrashRole = (role: CrashRole): void => store.setState({ role });
 
 export const showsAllOutcomes = (): boolean => store.getState().showsAll;
 export const useShowsAllOutcomes = (): boolean => useStore(store, ({ showsAll }) => showsAll);

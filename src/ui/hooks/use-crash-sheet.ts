@@ -1,13 +1,15 @@
-import { useEffect, useState } from 'react';
+import { useEffect, useLayoutEffect, useState } from 'react';
 import { createStore, useStore } from 'zustand';
+import { type CrashRole, roleOf } from '../../engine/contract/crash-point';
 import { at } from '../../engine/kernel/vector';
 import { loadCrashTable } from '../../engine/runs/crash-points/list';
 import { currentTrace } from '../../engine/runs/selectors';
+import { setCrashRole, useCrashRole } from '../../state/page/crash-panel';
 import { type CrashSheet, draftSheet, fillSheet } from '../../state/player/acts/crash-sheet';
 import type { PlayerState } from '../../state/player/contract';
 import { pendingPoint, playedPoint } from '../../state/player/story/played-point';
 import { keptStart, originStep } from '../../state/player/story/point-origin';
-import { usePlayerStore } from '../../state/player/use-player';
+import { usePlayer, usePlayerStore } from '../../state/player/use-player';
 import { inParts } from './in-parts';
 
 /** The outcomes wait this long, so that the rows are painted first. */
@@ -16,6 +18,7 @@ const paintMs = 100;
 /** The crash points of the current run. Their outcomes arrive one by one, while the stage goes on. Null until the rows are known. */
 export function useCrashSheet(): CrashSheet | null {
   const player = usePlayerStore();
+  const role = useFollowedRole();
   // React draws the change of a store at once. Its own state could wait behind the story of a point.
   const [store] = useState(() => createStore<CrashSheet | null>(() => null));
   useEffect(() => {
@@ -26,11 +29,11 @@ export function useCrashSheet(): CrashSheet | null {
       const state = player.getState();
       const next = inputsOf(state);
       if (next.every((input, i) => input === inputs[i])) return;
-      if (state.entry !== inputs[0]) setSheet(null);
+      if (inputs.length > 0 && state.entry !== inputs[0]) setSheet(null);
       inputs = next;
       stop.abort();
       stop = new AbortController();
-      void fill(state, setSheet, stop.signal);
+      void fill(state, role, setSheet, stop.signal);
     };
     update();
     const unsubscribe = player.subscribe(update);
@@ -38,8 +41,22 @@ export function useCrashSheet(): CrashSheet | null {
       unsubscribe();
       stop.abort();
     };
-  }, [player, store]);
+  }, [player, store, role]);
   return useStore(store);
+}
+
+/** The role that the user has chosen. A link, the search and Kill can play a point of the other role, and then the panel follows. */
+function useFollowedRole(): CrashRole {
+  const player = usePlayerStore();
+  const entry = usePlayer((state) => state.entry);
+  const played = usePlayer((state) => playedPoint(state)?.trace);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each protocol begins with its leader, and a closed panel has no choice
+  useLayoutEffect(() => () => setCrashRole('leader'), [entry]);
+  useLayoutEffect(() => {
+    const point = played && playedPoint(player.getState())?.point;
+    if (point) setCrashRole(roleOf(point));
+  }, [player, played]);
+  return useCrashRole();
 }
 
 const inputsOf = (state: PlayerState): readonly unknown[] => [
@@ -49,16 +66,22 @@ const inputsOf = (state: PlayerState): readonly unknown[] => [
   pendingPoint(state),
 ];
 
-async function fill(state: PlayerState, report: (sheet: CrashSheet) => void, signal: AbortSignal): Promise<void> {
+async function fill(
+  state: PlayerState,
+  chosen: CrashRole,
+  report: (sheet: CrashSheet) => void,
+  signal: AbortSignal,
+): Promise<void> {
   const table = await loadCrashTable(state.entry);
   if (table === null) return;
+  const role = table.followers === undefined ? 'leader' : chosen;
   try {
-    const draft = await inParts(draftSheet(state, table), signal);
+    const draft = await inParts(draftSheet(state, table, role), signal);
     signal.throwIfAborted();
     report(draft);
     if (draft.rows.every(({ outcome, isReachable }) => outcome !== null || !isReachable)) return;
     await new Promise((resolve) => setTimeout(resolve, paintMs));
-    report(await inParts(fillSheet(state, table, report), signal));
+    report(await inParts(fillSheet(state, table, role, report), signal));
   } catch (error) {
     if (!signal.aborted) throw error;
   }

@@ -104,7 +104,7 @@ const moves = [
   ({ state }) => pressButton(state, 'write'),
   async ({ state, world, dice }) => {
     const table = await loadCrashTable(state.entry);
-    const point = table && dice.pick(listPoints(table, world));
+    const point = table && dice.pick(['leader', 'follower'].flatMap((role) => listPoints(table, world, role)));
     if (point) await state.playPoint(point.id);
   },
   ({ state, world, process, dice }) => {

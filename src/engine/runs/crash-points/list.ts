@@ -1,4 +1,4 @@
-import type { CrashPoint, CrashTable } from '../../contract/crash-point';
+import { allPoints, type CrashPoint, type CrashRole, type CrashTable, roleOf } from '../../contract/crash-point';
 import type { ProtocolEntry } from '../../contract/entry';
 import type { AnyWorld } from '../any-trace';
 
@@ -16,9 +16,9 @@ async function download(load: () => Promise<CrashTable>): Promise<CrashTable> {
 }
 
 /** The points that differ in this cluster, with the names that they have there. */
-export const listPoints = ({ points }: CrashTable, world: AnyWorld): readonly CrashPoint[] =>
-  points
-    .filter((point) => !point.sameAs?.(world))
+export const listPoints = (table: CrashTable, world: AnyWorld, role: CrashRole = 'leader'): readonly CrashPoint[] =>
+  allPoints(table)
+    .filter((point) => roleOf(point) === role && !point.sameAs?.(world))
     .map((point) => ({
       ...point,
       name: point.nameIn?.(world) ?? point.name,
@@ -27,6 +27,12 @@ export const listPoints = ({ points }: CrashTable, world: AnyWorld): readonly Cr
 
 /** The listed point that stands for this id. */
 export function findPoint(table: CrashTable, world: AnyWorld, id: string): CrashPoint | null {
-  const listedId = table.points.find((point) => point.id === id)?.sameAs?.(world) ?? id;
-  return listPoints(table, world).find((point) => point.id === listedId) ?? null;
+  const listedId =
+    allPoints(table)
+      .find((point) => point.id === id)
+      ?.sameAs?.(world) ?? id;
+  return listPoints(table, world, roleOfId(table, id)).find((point) => point.id === listedId) ?? null;
 }
+
+export const roleOfId = ({ followers }: CrashTable, id: string): CrashRole =>
+  followers?.points.some((point) => point.id === id) ? 'follower' : 'leader';

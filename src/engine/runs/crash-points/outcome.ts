@@ -1,4 +1,4 @@
-import type { Aftermath, CrashOutcome } from '../../contract/crash-point';
+import { type Aftermath, type CrashOutcome, needsNextRequest, roleOf } from '../../contract/crash-point';
 import { isRunning, nameIn } from '../../kernel/world';
 import { receiptOf } from '../../story/receipts';
 import type { AnyTrace } from '../any-trace';
@@ -18,7 +18,7 @@ export const knownOutcome = (struck: Strike): CrashOutcome | null => outcomes.ge
 export function* outcomeOf(start: CrashStart, struck: Strike): Work<CrashOutcome> {
   const { entry, table } = start;
   const broken = yield* storyAfter(struck, entry);
-  const asked = table.needsNextRequest ? withRequest(broken, entry) : null;
+  const asked = needsNextRequest(table, roleOf(struck.point)) ? withRequest(broken, entry) : null;
   const next = asked ?? repairs(broken.head.world).reduce(withAct, broken);
   const { trace: later } = yield* runToRest(next, entry, crashPointRules(next));
   const repair = struck.point.fault === 'cut' ? 'heal' : 'restart';

@@ -45,9 +45,12 @@ function* runToPoint(
   const delayed: MessageId[] = [];
   while (trace !== null && delayed.length <= mostDelays) {
     const { world }: AnyTrace['head'] = trace.head;
-    const victim = victimOf(point, entry, world);
+    const leader = ifRunning(entry.story.buttons?.leader(world), world);
+    if (leader === null) return null;
+    const soFar = { request, first, world, leader, attempt, steps: toArray(trace.steps, askedAt) };
+    const victim = ifRunning(victimOf(point, entry, soFar), world);
     if (victim === null) return null;
-    const progress: Progress = { request, first, world, victim, attempt, steps: toArray(trace.steps, askedAt) };
+    const progress: Progress = { ...soFar, victim };
     if (point.when(progress)) {
       const struck = withAct(trace, faultOf(point, progress));
       return struck === trace ? null : { ...progress, point, trace: struck, askedAt, struckAt: lastStep(struck) };
@@ -81,10 +84,13 @@ export function* storyAfter(struck: Strike, entry: ProtocolEntry): Work<AnyTrace
   return trace;
 }
 
-function victimOf({ fault }: CrashPoint, { story: { buttons } }: ProtocolEntry, world: AnyWorld): ProcessId | null {
-  const id = (fault === 'cut' ? buttons?.minority(world, null)[0] : buttons?.leader(world)) ?? null;
-  return id !== null && isRunning(processOf(world, id)) ? id : null;
+function victimOf(point: CrashPoint, { story }: ProtocolEntry, soFar: Omit<Progress, 'victim'>): ProcessId | null {
+  if (point.victim !== undefined) return point.victim(soFar);
+  return point.fault === 'cut' ? (story.buttons?.minority(soFar.world, null)[0] ?? null) : soFar.leader;
 }
+
+const ifRunning = (id: ProcessId | null | undefined, world: AnyWorld): ProcessId | null =>
+  id !== null && id !== undefined && isRunning(processOf(world, id)) ? id : null;
 
 const faultOf = ({ fault }: CrashPoint, { victim }: Progress): Act<ProtocolTypes> =>
   fault === 'cut' ? { type: 'partition', groups: [[victim]] } : { type: fault, process: victim };

@@ -1,3 +1,4 @@
+import { allPoints, roleOf } from '../../../engine/contract/crash-point';
 import type { ProtocolEntry } from '../../../engine/contract/entry';
 import type { Tool } from '../../../engine/contract/search-hints';
 import type { Translate } from '../../../engine/i18n/translator';
@@ -12,12 +13,13 @@ export async function crashPointTools(
   const tables = await Promise.all(entries.map(loadCrashTable));
   return entries.flatMap(({ protocol: { id: protocol }, portrait }, i) => {
     const run = healthyRuns.find(({ parts }) => (parts.fields.protocol ?? entries[0]?.protocol.id) === protocol)?.id;
-    if (run === undefined) return [];
-    return (tables[i]?.points ?? []).map(
-      ({ id, name }): Tool => ({
-        id: `overview-crash-${protocol}-${id}`,
-        crashPoint: { id, name, protocol, run },
-        labelId: 'crash-points.found',
+    const table = tables[i];
+    if (run === undefined || !table) return [];
+    return allPoints(table).map(
+      (point): Tool => ({
+        id: `overview-crash-${protocol}-${point.id}`,
+        crashPoint: { id: point.id, name: point.name, role: roleOf(point), protocol, run },
+        labelId: roleOf(point) === 'leader' ? 'crash-points.found' : `crash-points.found.${table.followers?.role}`,
         aboutId: 'crash-points.found.about',
         nameIds: [`${portrait.catalogue}.name.${protocol}`],
         isOnlyFound: true,

@@ -129,7 +129,11 @@ function crashPointFindable(tool: Tool, name: Sentence, { t }: Reader): Findable
     id: tool.id,
     title,
     answer: t(tool.aboutId),
-    texts: { title: names, context: protocols },
+    // Only the label says that a follower dies.
+    texts: {
+      title: tool.crashPoint?.role === 'follower' ? translators.map((say) => toolLabel(tool, say)) : names,
+      context: protocols,
+    },
     names: [title, ...names, ...translators.map((say) => say('export.figure.crash-points'))],
     protocols,
     weight: weights.crashPoint,

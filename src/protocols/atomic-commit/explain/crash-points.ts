@@ -1,9 +1,19 @@
-import type { CrashPhase, CrashTable, MemberState, Progress } from '../../../engine/contract/crash-point';
-import { processOf } from '../../../engine/kernel/world';
+import type {
+  CrashPhase,
+  CrashPoint,
+  CrashTable,
+  MemberState,
+  Progress,
+  Recovery,
+} from '../../../engine/contract/crash-point';
+import type { Facts } from '../../../engine/kernel/protocol';
+import { actorOf } from '../../../engine/kernel/run';
+import { nameIn, processOf } from '../../../engine/kernel/world';
 import { reached, received, sentBy, sentTo } from '../../shared/crash-points/progress';
+import { receivers } from '../../shared/crash-points/receivers';
 import type { TransactionId } from '../model/messages';
 import { type CommitProcess, isBlocked, isParticipant, stableOf } from '../model/processes';
-import { decisionIn, hasRecord } from '../model/records';
+import { decisionIn, hasRecord, type LogRecord } from '../model/records';
 import type { AtomicCommit } from '../model/state';
 import { say } from './story/parts';
 
@@ -53,6 +63,7 @@ export const twoPhaseTable: CrashTable<AtomicCommit> = {
       when: (now) => sentTo(now, 'COMMIT').length === 1,
     },
   ],
+  followers: { role: 'participant', points: participantPoints('QUERY-TO-COMMIT', logged) },
   stateOf,
 };
 
@@ -108,8 +119,71 @@ export const threePhaseTable: CrashTable<AtomicCommit> = {
       when: (now) => sentTo(now, 'doCommit').length === 1,
     },
   ],
+  followers: { role: 'participant', points: participantPoints('CanCommit', doCommit) },
   stateOf,
 };
+
+/** They crash the last participant, because the first one pays and can lack the money. A power cut would lose its Yes. */
+function participantPoints(
+  question: 'QUERY-TO-COMMIT' | 'CanCommit',
+  decided: CrashPhase,
+): readonly CrashPoint<AtomicCommit>[] {
+  const common: Pick<CrashPoint<AtomicCommit>, 'fault' | 'victim' | 'recovery'> = {
+    fault: 'crash',
+    victim: (now) => receivers(now, now.world.setup.config.participants).at(-1) ?? null,
+    recovery,
+  };
+  return [
+    {
+      ...common,
+      id: 'participant-asked',
+      name: say('point.participantAsked'),
+      headline: say('point.participantAsked.headline'),
+      phase: voting,
+      when: (now) =>
+        (votesAtOnce(now) ? sentTo : received)(now, question).includes(now.victim) &&
+        !sentBy(now, 'VOTE').includes(now.victim),
+    },
+    {
+      ...common,
+      id: 'participant-voted',
+      name: say('point.participantVoted'),
+      headline: say('point.participantVoted.headline'),
+      phase: voting,
+      when: (now) =>
+        reached(now, 'voted', { vote: 'YES' }).includes(now.victim) && sentBy(now, 'VOTE').includes(now.victim),
+    },
+    {
+      ...common,
+      id: 'participant-committed',
+      name: say('point.participantCommitted'),
+      headline: say('point.participantCommitted.headline'),
+      phase: decided,
+      // With presumed commit, the milestone `committed` comes before the record is on disk.
+      when: hasLoggedCommit,
+    },
+  ];
+}
+
+function recovery(atFault: Now, now: Now): Recovery | null {
+  const tx = transactionOf(now);
+  const logIn = ({ world, victim }: Now): readonly LogRecord[] => processOf(world, victim)?.disk.stable.log ?? [];
+  const told = (id: string, values: Facts = {}): Recovery => ({
+    says: say(`point.${id}`, { name: nameIn(now.world, now.victim), ...values }),
+    because: say(`point.${id}.because`),
+  });
+  if (decisionIn(logIn(atFault), tx) === 'commit') return told('foundCommit');
+  if (!hasRecord(logIn(atFault), tx, 'redo')) return told('foundNoYes');
+  const decision = decisionIn(logIn(now), tx);
+  const steps = now.steps.slice(atFault.steps.length).filter((step) => actorOf(step) === now.victim);
+  const asked = sentTo<AtomicCommit>({ steps }, 'DECISION-REQUEST');
+  return decision === null || asked.length === 0 ? null : told('foundYes', { decision, asked: asked.length });
+}
+
+/** Without a write before the vote, there is no moment between the question and its answer. */
+function votesAtOnce({ world: { setup } }: Now): boolean {
+  return setup.config.variant === 'book' || setup.rulesOff.includes('prepared-before-yes');
+}
 
 function hasLoggedCommit(now: Now): boolean {
   return decisionIn(processOf(now.world, now.victim)?.disk.stable.log ?? [], transactionOf(now)) === 'commit';

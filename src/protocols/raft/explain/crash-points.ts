@@ -12,9 +12,9 @@ export const crashTable: CrashTable<Raft> = {
     message: 'AppendEntries',
     voters: (world) => overviewOf(world).voters,
     isQuorum: (world, ids) => areEnough(overviewOf(world).members, ids),
-    hasSaved({ disk }, progress) {
+    hasWrite({ log }, progress) {
       const entry = entryOf(progress);
-      return entry !== undefined && termAt(disk.stable.log, entry.index) === entry.term;
+      return entry !== undefined && termAt(log, entry.index) === entry.term;
     },
     hasCompacted: ({ disk }, progress) => disk.stable.log.base.index > (entryOf(progress)?.index ?? 0),
     knowsCommit: isConfirmed,
@@ -22,5 +22,5 @@ export const crashTable: CrashTable<Raft> = {
   retryWithinMs: ({ heartbeat }) => 4 * heartbeat,
 };
 
-const entryOf = ({ first, victim, request }: Progress<Raft>): Position | undefined =>
-  contextOf(processOf(first, victim))?.waiting.find((each) => each.request === request);
+const entryOf = ({ first, leader, request }: Omit<Progress<Raft>, 'victim'>): Position | undefined =>
+  contextOf(processOf(first, leader))?.waiting.find((each) => each.request === request);

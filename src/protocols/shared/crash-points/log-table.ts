@@ -2,29 +2,15 @@ import type { CrashPhase, CrashPoint, CrashTable, Progress } from '../../../engi
 import type { ProcessId } from '../../../engine/kernel/ids';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
 import type { Sentence } from '../../../engine/kernel/sentence';
-import type { Process, World } from '../../../engine/kernel/world';
+import type { World } from '../../../engine/kernel/world';
 import { majority } from '../quorum';
+import { followerPoints } from './follower-points';
 import { carries } from './progress';
 import { hasQuorumWithout } from './quorum-without';
 import { receivers } from './receivers';
+import type { Replication } from './replication';
 
 type Ids = readonly ProcessId[];
-
-/** How a leader copies a write into the logs of its followers. */
-export interface Replication<P extends ProtocolTypes> {
-  /** The message that brings the write. */
-  readonly message: P['message']['type'];
-  voters(world: World<P>): Ids;
-  isQuorum(world: World<P>, ids: Ids): boolean;
-  /** Whether these can elect a leader, if that takes another quorum. */
-  canElect?(world: World<P>, ids: Ids): boolean;
-  /** Whether the log on its disk has the write. */
-  hasSaved(server: Process<P>, progress: Progress<P>): boolean;
-  /** Whether a snapshot has replaced the place of the write in its log. */
-  hasCompacted?(server: Process<P>, progress: Progress<P>): boolean;
-  /** Whether the leader knows that the write is committed. */
-  knowsCommit(progress: Progress<P>): boolean;
-}
 
 const say = (id: string): Sentence => ({ id: `story.point.${id}`, values: {} });
 const atRisk: CrashPhase = { name: say('atRisk'), isDecided: false };
@@ -72,9 +58,10 @@ export const logTable = <P extends ProtocolTypes>(log: Replication<P>): CrashTab
       when: log.knowsCommit,
     },
   ],
+  followers: { role: 'follower', points: followerPoints(log) },
   stateOf(server, progress, fate) {
     if (!log.voters(progress.first).includes(server.id)) return null;
-    const hasSaved = log.hasSaved(server, progress);
+    const hasSaved = log.hasWrite(server.disk.stable, progress);
     if (fate?.type === 'tookEffect' && (hasSaved || log.hasCompacted?.(server, progress))) return 'committed';
     return hasSaved ? 'saved' : 'none';
   },
@@ -86,20 +73,20 @@ function savedBy<P extends ProtocolTypes>(
   areEnough: Replication<P>['isQuorum'],
 ): Pick<CrashPoint<P>, 'when' | 'delays'> {
   const wanted = (progress: Progress<P>): Ids | null =>
-    shortestPrefix([progress.victim, ...receivers(progress, log.voters(progress.first))], (ids) =>
+    shortestPrefix([progress.leader, ...receivers(progress, log.voters(progress.first))], (ids) =>
       areEnough(progress.first, ids),
     );
   const holders = (progress: Progress<P>): Ids =>
-    progress.world.processes.filter((server) => log.hasSaved(server, progress)).map(({ id }) => id);
+    progress.world.processes.filter((server) => log.hasWrite(server.disk.stable, progress)).map(({ id }) => id);
   return {
     when: (progress) =>
       wanted(progress)?.toSorted().join() === holders(progress).toSorted().join() && !log.knowsCommit(progress),
     delays(packet, progress) {
-      if (packet.to !== progress.victim)
+      if (packet.to !== progress.leader)
         return carries(packet, log.message) && wanted(progress)?.includes(packet.to) === false;
       // If the leader had all answers before its own disk is done, it would commit in the step in which it saves.
       const saved = holders(progress);
-      return saved.includes(packet.from) && !saved.includes(progress.victim);
+      return saved.includes(packet.from) && !saved.includes(progress.leader);
     },
   };
 }

@@ -11,22 +11,30 @@ import { at } from '../../../engine/kernel/vector';
 type Ids = readonly ProcessId[];
 
 /** To whom a message of this type was sent. */
-export function sentTo<P extends ProtocolTypes>({ steps }: Progress<P>, type: P['message']['type']): Ids {
+export function sentTo<P extends ProtocolTypes>(
+  { steps }: Pick<Progress<P>, 'steps'>,
+  type: P['message']['type'],
+): Ids {
   const effects = steps.flatMap((step) => step.effects);
   return [...new Set(effects.flatMap((each) => (each.type === 'send' && each.message.type === type ? each.to : [])))];
 }
 
 /** Who has sent a message of this type. */
-export const sentBy = <P extends ProtocolTypes>({ steps }: Progress<P>, type: P['message']['type']): Ids =>
+export const sentBy = <P extends ProtocolTypes>(
+  { steps }: Pick<Progress<P>, 'steps'>,
+  type: P['message']['type'],
+): Ids =>
   actorsOf(steps.filter(({ effects }) => effects.some((each) => each.type === 'send' && each.message.type === type)));
 
 /** Who has received a message of this type. */
-export const received = <P extends ProtocolTypes>({ steps }: Progress<P>, type: P['message']['type']): Ids =>
-  actorsOf(steps.filter((step) => arrivalIn(step)?.message.type === type));
+export const received = <P extends ProtocolTypes>(
+  { steps }: Pick<Progress<P>, 'steps'>,
+  type: P['message']['type'],
+): Ids => actorsOf(steps.filter((step) => arrivalIn(step)?.message.type === type));
 
 /** Who has reached a milestone with these facts. */
 export function reached<P extends ProtocolTypes>(
-  { steps }: Progress<P>,
+  { steps }: Pick<Progress<P>, 'steps'>,
   milestone: P['milestone'],
   facts: Facts = {},
 ): Ids {

@@ -11,18 +11,19 @@ import { overviewOf } from './story/overview';
 export const crashTable: CrashTable<ZooKeeper> = {
   ...logTable<ZooKeeper>({
     message: 'PROPOSAL',
+    forward: 'REQUEST',
     voters: (world) => overviewOf(world).config.voters,
     isQuorum: (world, ids) => isQuorum(overviewOf(world).config, ids),
-    hasSaved: ({ disk }, progress) => zxidIn(disk.stable, progress) !== null,
+    hasWrite: (stable, progress) => zxidIn(stable, progress) !== null,
     knowsCommit(progress) {
-      const leader = processOf(progress.world, progress.victim);
+      const leader = processOf(progress.world, progress.leader);
       const zxid = isRunning(leader) ? zxidIn(leader.state.context.stable, progress) : null;
-      return zxid !== null && reached(progress, 'committed', { zxid: shortZxid(zxid) }).includes(progress.victim);
+      return zxid !== null && reached(progress, 'committed', { zxid: shortZxid(zxid) }).includes(progress.leader);
     },
   }),
   // The time since the last ping decides whether a follower with the write notices the silence too late for the election.
   retryWithinMs: ({ tickTime }) => tickTime / 2,
 };
 
-const zxidIn = ({ history }: ZooKeeper['stable'], { request }: Progress<ZooKeeper>): Zxid | null =>
+const zxidIn = ({ history }: ZooKeeper['stable'], { request }: Pick<Progress<ZooKeeper>, 'request'>): Zxid | null =>
   toArray(history).findLast(({ origin }) => origin?.request === request)?.zxid ?? null;

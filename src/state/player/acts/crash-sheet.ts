@@ -1,4 +1,4 @@
-import type { CrashOutcome, CrashPoint, CrashTable } from '../../../engine/contract/crash-point';
+import type { CrashOutcome, CrashPoint, CrashRole, CrashTable } from '../../../engine/contract/crash-point';
 import { nameIn } from '../../../engine/kernel/world';
 import { listPoints } from '../../../engine/runs/crash-points/list';
 import { knownOutcome, outcomeOf } from '../../../engine/runs/crash-points/outcome';
@@ -12,6 +12,9 @@ import { lastPlay, startOf } from './play-point';
 /** All that the panel of crash points shows. */
 export interface CrashSheet {
   readonly table: CrashTable;
+  readonly role: CrashRole;
+  /** What the protocol calls the process that is in charge. */
+  readonly leaderRole: string;
   /** The name of the process that dies. Null if no point can be reached. */
   readonly victim: string | null;
   readonly isReplay: boolean;
@@ -29,11 +32,13 @@ export interface CrashRow {
 }
 
 /** The sheet with the outcomes that are known already. */
-export function* draftSheet(state: PlayerState, table: CrashTable): Work<CrashSheet> {
-  const { start, points, strikes } = yield* strikeAll(state, table);
+export function* draftSheet(state: PlayerState, table: CrashTable, role: CrashRole = 'leader'): Work<CrashSheet> {
+  const { start, points, strikes } = yield* strikeAll(state, table, role);
   const killing = strikes.find((struck) => struck !== null && struck.point.fault !== 'cut');
   return {
     table,
+    role,
+    leaderRole: start.entry.story.buttons?.role(start.trace.head.world) ?? 'leader',
     victim: killing ? nameIn(start.trace, killing.victim) : null,
     isReplay: start.isReplay,
     rows: points.map((point, i) => rowOf(state, point, strikes[i] ?? null)),
@@ -44,15 +49,16 @@ export function* draftSheet(state: PlayerState, table: CrashTable): Work<CrashSh
 export function* fillSheet(
   state: PlayerState,
   table: CrashTable,
+  role: CrashRole = 'leader',
   report?: (sheet: CrashSheet) => void,
 ): Work<CrashSheet> {
-  const { start, strikes } = yield* strikeAll(state, table);
+  const { start, strikes } = yield* strikeAll(state, table, role);
   for (const struck of strikes) {
     if (struck === null || knownOutcome(struck) !== null) continue;
     yield* outcomeOf(start, struck);
-    report?.(yield* draftSheet(state, table));
+    report?.(yield* draftSheet(state, table, role));
   }
-  return yield* draftSheet(state, table);
+  return yield* draftSheet(state, table, role);
 }
 
 interface Strikes {
@@ -61,9 +67,9 @@ interface Strikes {
   readonly strikes: readonly (Strike | null)[];
 }
 
-function* strikeAll(state: PlayerState, table: CrashTable): Work<Strikes> {
-  const start = yield* startOf(state, table);
-  const points = listPoints(table, start.trace.head.world);
+function* strikeAll(state: PlayerState, table: CrashTable, role: CrashRole): Work<Strikes> {
+  const start = yield* startOf(state, table, role);
+  const points = listPoints(table, start.trace.head.world, role);
   const strikes: (Strike | null)[] = [];
   for (const point of points) strikes.push(yield* strike(start, point, lastPlay(state, start, point.id)?.attempt));
   return { start, points, strikes };

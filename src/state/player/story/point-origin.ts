@@ -1,4 +1,4 @@
-import type { CrashTable } from '../../../engine/contract/crash-point';
+import { type CrashTable, needsNextRequest, roleOf } from '../../../engine/contract/crash-point';
 import { type StepIndex, stepIndex } from '../../../engine/kernel/ids';
 import { at, lowerBound, toArray } from '../../../engine/kernel/vector';
 import type { CrashStart, Origin } from '../../../engine/runs/crash-points/start';
@@ -34,6 +34,9 @@ export function keptStart(state: PlayerState): CrashStart | null {
   if (played === null) return null;
   const later = toArray(currentTrace(state).interventions, played.trace.interventions.length);
   const others = later.filter(({ act }) => !['start', 'heal', 'resume'].includes(act.type));
-  const isNextRequest = played.start.table.needsNextRequest && others.length === 1 && others[0]?.act.type === 'request';
+  const isNextRequest =
+    needsNextRequest(played.start.table, roleOf(played.point)) &&
+    others.length === 1 &&
+    others[0]?.act.type === 'request';
   return others.length === 0 || isNextRequest ? played.start : null;
 }

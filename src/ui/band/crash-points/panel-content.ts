@@ -1,4 +1,11 @@
-import type { Aftermath, CrashOutcome, CrashPoint, CrashTable } from '../../../engine/contract/crash-point';
+import {
+  type Aftermath,
+  type CrashOutcome,
+  type CrashPoint,
+  type CrashRole,
+  type CrashTable,
+  needsNextRequest,
+} from '../../../engine/contract/crash-point';
 import type { Heard } from '../../../engine/contract/receipt';
 import type { Translate } from '../../../engine/i18n/translator';
 import { fateText, heardText, tagOf } from '../../../engine/story/receipts';
@@ -7,6 +14,8 @@ import type { CrashRow, CrashSheet } from '../../../state/player/acts/crash-shee
 /** The panel in words. It has no outcome that the user should still guess, so no drawing can give one away. */
 export interface PanelContent {
   readonly title: string;
+  /** The choices of who dies. Null if only the leader can. */
+  readonly roles: Readonly<Record<CrashRole, string>> | null;
   /** What is unusual about these points. It can be empty. */
   readonly note: string;
   readonly labels: Readonly<Record<'request' | 'moment' | 'heard' | 'during' | 'after', string>>;
@@ -42,25 +51,28 @@ export interface Verdict {
 }
 
 export function panelContent(sheet: CrashSheet, showsAll: boolean, t: Translate): PanelContent {
-  const { table, victim, rows } = sheet;
+  const { table, role, victim, rows } = sheet;
   const faults = new Set(rows.map(({ point }) => point.fault));
   const say = (name: string): string => t(`crash-points.${name}`, { victim: victim ?? '' });
   const sayOfFault = (name: string): string => say(victim === null || faults.has('cut') ? `${name}.any` : name);
   const notes = [
     sheet.isReplay && 'replay',
-    faults.has('die') && (table.request === 'write' ? 'outage' : 'power'),
+    faults.has('die') && (table.request === 'write' && role === 'leader' ? 'outage' : 'power'),
     faults.has('cut') && 'cut',
   ].filter(Boolean);
   const isReachable = rows.some((row) => row.isReachable);
   return {
     title: say(victim === null ? 'title.any' : 'title'),
+    roles: table.followers
+      ? { leader: say(`who.${sheet.leaderRole}`), follower: say(`who.${table.followers.role}`) }
+      : null,
     note: (isReachable ? notes : ['unreachable']).map((name) => say(`note.${name}`)).join(' '),
     labels: {
       request: say(`request.${table.request}`),
       moment: sayOfFault('moment'),
       heard: say('heard'),
       during: sayOfFault('during'),
-      after: table.needsNextRequest ? say('after.next') : sayOfFault('after'),
+      after: needsNextRequest(table, role) ? say('after.next') : sayOfFault('after'),
     },
     points: rows.map((row) => shownPoint(row, table, showsAll, t)),
   };

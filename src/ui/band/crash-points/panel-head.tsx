@@ -1,8 +1,16 @@
 import type { ChangeEvent, JSX } from 'react';
+import type { CrashRole } from '../../../engine/contract/crash-point';
 import { useWords } from '../../../engine/i18n/use-words';
-import { setCrashPanelOpen, showAllOutcomes, useShowsAllOutcomes } from '../../../state/page/crash-panel';
+import {
+  setCrashPanelOpen,
+  setCrashRole,
+  showAllOutcomes,
+  useCrashRole,
+  useShowsAllOutcomes,
+} from '../../../state/page/crash-panel';
 import { usePageStore } from '../../../state/page/use-page';
 import { Button, Check } from '../../controls';
+import { Tabs } from '../../controls/tabs';
 import { useLayout } from '../../layout/use-layout';
 import { Sign } from '../../views/time/time-buttons';
 import type { PanelContent } from './panel-content';
@@ -13,13 +21,18 @@ interface PanelHeadProps {
   readonly comparison: string | undefined;
 }
 
-export function PanelHead({ content: { title, note }, comparison }: PanelHeadProps): JSX.Element {
+const crashRoles: readonly CrashRole[] = ['leader', 'follower'];
+
+export function PanelHead({ content: { title, roles, note }, comparison }: PanelHeadProps): JSX.Element {
   const t = useWords();
   const page = usePageStore();
   const { kind } = useLayout();
   const showsAll = useShowsAllOutcomes();
+  const role = useCrashRole();
   const hint =
-    kind === 'phone' || (kind !== 'laptop' && note) ? '' : t(note ? 'crash-points.hint.short' : 'crash-points.hint');
+    kind === 'phone' || (kind !== 'laptop' && note)
+      ? ''
+      : t(note || roles ? 'crash-points.hint.short' : 'crash-points.hint');
   const toggle = ({ target }: ChangeEvent<HTMLInputElement>): void => {
     showAllOutcomes(target.checked);
     // A field with the focus would swallow the space bar, and the keys of a clicker.
@@ -28,6 +41,16 @@ export function PanelHead({ content: { title, note }, comparison }: PanelHeadPro
   return (
     <div className="crash-head">
       <h2>{title}</h2>
+      {roles && (
+        <Tabs
+          label={t('crash-points.who')}
+          value={role}
+          values={crashRoles}
+          say={(each) => roles[each]}
+          choose={setCrashRole}
+          propsOf={(each) => ({ 'data-testid': `crash-role-${each}` })}
+        />
+      )}
       <p data-testid="crash-note">{`${hint} ${note}`.trim()}</p>
       {comparison !== undefined && kind === 'laptop' && (
         <button

@@ -4,6 +4,7 @@ import { useWords } from '../../../engine/i18n/use-words';
 import { assert } from '../../../engine/kernel/assert';
 import { loadCrashTable } from '../../../engine/runs/crash-points/list';
 import { textWidth } from '../../../engine/text/text-width';
+import { crashRole } from '../../../state/page/crash-panel';
 import { type CrashSheet, fillSheet } from '../../../state/player/acts/crash-sheet';
 import type { PlayerState } from '../../../state/player/contract';
 import { inParts } from '../../hooks/in-parts';
@@ -22,7 +23,7 @@ export async function loadPrintedPanel(
 ): Promise<(size: Size) => JSX.Element> {
   const [table] = await Promise.all([loadCrashTable(state.entry), loadCrashPointTexts(state.language)]);
   assert(table !== null, 'the protocol has crash points');
-  const live = await inParts(fillSheet(state, table));
+  const live = await inParts(fillSheet(state, table, table.followers ? crashRole() : 'leader'));
   const rows = live.rows.map((row) => ({ ...row, isPending: false, isPlayed: row.isPlayed && shows !== 'figure' }));
   const sheet = { ...live, rows, isReplay: live.isReplay && shows !== 'figure' };
   return ({ width, height }) => (

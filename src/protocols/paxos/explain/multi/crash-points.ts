@@ -11,7 +11,7 @@ export const crashTable: CrashTable<MultiPaxos> = {
     voters: ({ setup }) => setup.config.acceptors,
     isQuorum: ({ setup }, ids) => isEnough(setup.config, 'accept', ids),
     canElect: ({ setup }, ids) => isEnough(setup.config, 'promise', ids),
-    hasSaved: ({ disk }, { request }) => toArray(disk.stable.slots.votes).some((vote) => vote?.request === request),
+    hasWrite: ({ slots }, { request }) => toArray(slots.votes).some((vote) => vote?.request === request),
     knowsCommit: isConfirmed,
   }),
   request: 'proposal',

@@ -51,6 +51,7 @@ import {
 import { proposeVerb } from '../story/propose-verb';
 import { withRivals } from '../story/tallies';
 import { buttons } from './buttons';
+import { catchesUp } from './catch-up';
 import {
   chosenCommand,
   chosenValue,
@@ -80,7 +81,7 @@ const plain: Story<MultiPaxos> = {
   electionPart,
   elections,
   keySentences: () => multiKeySentences,
-  asides: ['givesUp', 'stepsDown', 'slotChosen', 'slotKnown', 'notLeader'],
+  asides: ['givesUp', 'stepsDown', 'slotChosen', 'slotKnown', 'catchesUp', 'notLeader'],
   place,
   tokens: (message) => named(messageName(message), marksOf(message)),
   tallies,
@@ -269,7 +270,9 @@ function claims(past: MultiPast): readonly Claim[] {
         );
   const lost = lostValue(past);
   const isNewer = lost !== null && (lost.step ?? 0) >= (latest?.step ?? 0);
-  return [...brokenClaims(past), isNewer ? lost : (latest ?? opening(past))];
+  const caught = catchesUp(past);
+  const isCaught = caught !== null && latest?.kind === 'act.start';
+  return [...brokenClaims(past), isNewer ? lost : isCaught ? caught : (latest ?? opening(past))];
 }
 
 const opening = ({ setup }: MultiPast): Claim =>

@@ -60,6 +60,7 @@ export const multiKeySentences: Table = {
     isRelated: (own, later) => own.says.values.slot === later.says.values.slot,
   },
   slotKnown: {},
+  catchesUp: {},
   givesUp: {},
   stepsDown: { says: line },
 };

@@ -29,6 +29,7 @@ export const claimKinds = [
   'finishes',
   'slotChosen',
   'slotKnown',
+  'catchesUp',
   'notLeader',
   'opened',
   'offers',

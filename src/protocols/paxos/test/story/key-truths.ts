@@ -24,7 +24,7 @@ const routine = [
   ...claims('counts learned slotKnown saidYes fixed.commit commits undoes abortsUnasked'),
   ...reasons('cut heal opening asksMain isReady prepares counts proposes chosen learned delays backsOff'),
   ...reasons('opened noDetour firstWins collision'),
-  ...reasons('multi wantsToLead preparesFor leadsOnce leadsAll slotChosen slotKnown givesUp'),
+  ...reasons('multi wantsToLead preparesFor leadsOnce leadsAll slotChosen slotKnown catchesUp givesUp'),
   ...reasons('waitFor transfer requested saidYes saidNo enoughLeft asksToFinish takesOver proposesNo keepsNo keepsYes'),
   ...reasons('fixed.commit decided.commit decided.abort hears commits undoes abortsUnasked all.commit all.abort'),
 ];

@@ -31,6 +31,7 @@ export const multiTruths: Told<MultiPaxos> = {
       'because.leadsAll': ({ setup }) => setup.config.prepares === 'once',
       'because.leadsAlone': (past, { name }) => stateOf(processNamed(past, name)) === 'leading',
       'claim.slotKnown': (past, { slot, value }) => chosenValue(past.head.world, Number(slot)) === value,
+      'claim.catchesUp': (past, { name, slot }) => contextOf(processNamed(past, name)).stable.slots.open > slot,
       'claim.lost': ({ head }, { value }) =>
         toArray(head.world.requests).some(
           ({ request, outcome }) =>

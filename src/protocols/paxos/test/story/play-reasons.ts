@@ -35,6 +35,7 @@ export const playReasons: Told<ProtocolTypes>['first'] = {
       values.count,
   'because.slotChosen': isSavedByMajority,
   'because.slotKnown': isSavedByMajority,
+  'because.catchesUp': (past, { slot }) => reached(past, 'chosen').some(({ facts }) => facts.slot >= slot),
   'because.all.abort': keepsBalances,
   'because.all.commit': (past, values) => !keepsBalances(past, values),
   'because.asksToFinish': (past, { kind }) =>

@@ -93,6 +93,8 @@ export const keySentences: KeySentences<Kind> = {
   keepsAsking: stuck,
   waiting: { ...stuck, saysUnusual: ({ says }) => says },
 
+  'act.request': { covers: ['stores'] },
+  stores: {},
   committed: {},
   older: { saysUnusual: (claim) => (claim.because?.isGeneral ? null : line('survived', claim)) },
   mismatch: { covers: ['stepsBack'], isRelated: (own, later) => own.says.values.name === later.says.values.to },

@@ -27,6 +27,7 @@ export const claimKinds = [
   'vacant',
   'stepsDown',
   'givesUp',
+  'stores',
   'committed',
   'unsafe',
   'older',

@@ -35,6 +35,7 @@ import { isRoutine, routineClaim } from './routine';
 import { claimOf, say } from './say';
 import { aboutRemoved, afterSuccess, futility, vacant, whyVain } from './situation';
 import { whileIn } from './stays-true';
+import { answersAfterSave, toldStored } from './stored-claim';
 import { rivalsIn } from './tallies';
 import { bringsList, toldList, toldListVote } from './two-lists';
 
@@ -57,7 +58,7 @@ export function latestNews(past: Past<Raft>): News | null {
     found = latest.get(step);
     if (found !== undefined) break;
     passed.push(step);
-    if (!isNotable(step) && !savesFirstEntry(past, step) && !bringsList(step)) continue;
+    if (!isNotable(step) && !savesFirstEntry(past, step) && !bringsList(step) && !answersAfterSave(step)) continue;
     const told = newsOf(past, step, index < steps.length - 1 ? worldAt(past, index) : head.world);
     if (told !== null) found = { claim: told, step: step.index };
   }
@@ -103,6 +104,7 @@ function newsOf(past: Past<Raft>, step: Step<Raft>, world: World<Raft>): Claim |
     if (found !== null) return found;
   }
   if (bringsList(step)) return toldList(event);
+  if (answersAfterSave(step)) return toldStored(event, () => latestNews(rewind(past, step.index - 1))?.claim);
   const { actor } = event;
   const begins = savesFirstEntry(past, step) && overviewOf(world).leader?.id === actor && hasFirstEntry(world, actor);
   return begins && !cutOffLeader(world, actor) ? toldLeader(world, actor) : null;

@@ -38,6 +38,7 @@ export const story: Story<Raft> = {
     'stepsDown',
     'followsAgain',
     'caughtUp',
+    'stores',
     'committed',
     'older',
     'drops',

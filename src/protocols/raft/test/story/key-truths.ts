@@ -36,11 +36,11 @@ const claims = (ids: string): readonly string[] => ids.split(' ').map((id) => `c
 const reasons = (ids: string): readonly string[] => ids.split(' ').map((id) => `because.${id}`);
 
 const routine = [
-  ...claims('votes enoughVotes leads firstEntry stepsBack lacks caughtUp'),
+  ...claims('votes enoughVotes leads firstEntry stepsBack lacks caughtUp stores'),
   ...reasons(
     'opening asksFirst campaigns rivals tooLate votes enoughVotes split followsAgain leads firstEntry vacant cutOff',
   ),
-  ...reasons('leaderDies enoughLeft stillLeads start proposes numbered confirms asksLeader committed older'),
+  ...reasons('leaderDies enoughLeft stillLeads start proposes numbered confirms asksLeader stores committed older'),
   ...reasons('mismatch stepsBack lacks lacksAll caughtUp lackedNothing'),
 ];
 const noMajority = [

@@ -352,6 +352,7 @@ export const firstTruths: Readonly<Record<string, Truth>> = prefixed({
     // The page can say it a moment late, when the first of them have arrived.
     return leads(world, name) && missing > 0 && missing <= Number(count);
   }),
+  'claim.stores': inWorld((world, { name, term }) => lastPosition(named(world, name).disk.stable.log).term === term),
   // A dead server can have been the only one to know of a commit.
   'claim.caughtUp': (moment, { name }) => {
     const index = contextOf(moment.past.head.world, name)?.commitIndex ?? 0;
