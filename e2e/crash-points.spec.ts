@@ -106,3 +106,26 @@ test.describe('the panel', () => {
     await expect(point(page, 'precommit-to-all')).toHaveAttribute('aria-current');
   });
 });
+
+for (const phone of [null, upright])
+  test.describe(phone ? 'a participant on a phone' : 'a participant on a laptop', () => {
+    test.use(phone ?? {});
+
+    test('dies after its Yes, and the page says what it did on its return', async ({ page }) => {
+      await page.addInitScript(() => {
+        const request = window.requestAnimationFrame;
+        window.requestAnimationFrame = (paint) => request((now) => paint(6 * now));
+      });
+      await openPage(page, { moves: true });
+      const press = (control) => (phone ? tapInSight(control) : control.click());
+      const shown = (name) => page.getByTestId(name).filter({ visible: true });
+      if (phone) await press(shown('open-runs'));
+      const title = await page.title();
+      await press(shown('protocol-two-phase-commit'));
+      await expect(page).not.toHaveTitle(title);
+      for (const name of ['when', 'crash-role-follower', 'point-participant-voted']) await press(shown(name));
+      await expect(shown('claim')).toContainText('was confirmed', { timeout: 30_000 });
+      await press(page.getByRole('button', { name: 'Restore all' }));
+      await expect(shown('claim')).toContainText('P3 found its Yes, asked C, and committed.', { timeout: 30_000 });
+    });
+  });

@@ -119,7 +119,7 @@ describe('a point of a follower', () => {
   it('has a table that names the victim, and ends with its restart', async () => {
     const sheet = await crashSheetOf(idleCluster('multi').getState(), 'follower');
     expect(panelContent(sheet, true, english)).toMatchObject({
-      roles: { leader: 'the leader', follower: 'a follower' },
+      roles: { leader: { name: 'the leader' }, follower: { name: 'a follower' } },
       note: 'Power cut: its messages in flight are lost.',
       labels: { during: 'While S2 is dead', after: 'After S2 restarts' },
     });

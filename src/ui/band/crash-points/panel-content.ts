@@ -15,11 +15,17 @@ import type { CrashRow, CrashSheet } from '../../../state/player/acts/crash-shee
 export interface PanelContent {
   readonly title: string;
   /** The choices of who dies. Null if only the leader can. */
-  readonly roles: Readonly<Record<CrashRole, string>> | null;
+  readonly roles: Readonly<Record<CrashRole, RoleName>> | null;
   /** What is unusual about these points. It can be empty. */
   readonly note: string;
   readonly labels: Readonly<Record<'request' | 'moment' | 'heard' | 'during' | 'after', string>>;
   readonly points: readonly ShownPoint[];
+}
+
+interface RoleName {
+  readonly name: string;
+  /** For a panel that has no room for its title. */
+  readonly alone: string;
 }
 
 export interface ShownPoint {
@@ -55,6 +61,7 @@ export function panelContent(sheet: CrashSheet, showsAll: boolean, t: Translate)
   const faults = new Set(rows.map(({ point }) => point.fault));
   const say = (name: string): string => t(`crash-points.${name}`, { victim: victim ?? '' });
   const sayOfFault = (name: string): string => say(victim === null || faults.has('cut') ? `${name}.any` : name);
+  const roleName = (name: string): RoleName => ({ name: say(`who.${name}`), alone: say(`who.${name}.dies`) });
   const notes = [
     sheet.isReplay && 'replay',
     faults.has('die') && (table.request === 'write' && role === 'leader' ? 'outage' : 'power'),
@@ -63,9 +70,7 @@ export function panelContent(sheet: CrashSheet, showsAll: boolean, t: Translate)
   const isReachable = rows.some((row) => row.isReachable);
   return {
     title: say(victim === null ? 'title.any' : 'title'),
-    roles: table.followers
-      ? { leader: say(`who.${sheet.leaderRole}`), follower: say(`who.${table.followers.role}`) }
-      : null,
+    roles: table.followers ? { leader: roleName(sheet.leaderRole), follower: roleName(table.followers.role) } : null,
     note: (isReachable ? notes : ['unreachable']).map((name) => say(`note.${name}`)).join(' '),
     labels: {
       request: say(`request.${table.request}`),

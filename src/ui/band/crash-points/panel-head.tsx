@@ -46,7 +46,7 @@ export function PanelHead({ content: { title, roles, note }, comparison }: Panel
           label={t('crash-points.who')}
           value={role}
           values={crashRoles}
-          say={(each) => roles[each]}
+          say={(each) => (kind === 'phone' ? roles[each].alone : roles[each].name)}
           choose={setCrashRole}
           propsOf={(each) => ({ 'data-testid': `crash-role-${each}` })}
         />
