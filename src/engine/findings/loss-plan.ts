@@ -28,7 +28,7 @@ export function lossText({ entry, bounds: { forgets } }: Pick<Planned, 'entry' |
 /** The harmful run, and its title. */
 export const harmfulRun = (plan: Planned, replay: Replay, t: Translate): Titled => ({
   found: { ...replay, goal: null, notes: confirmationNotes(plan, replay, t) },
-  title: lossText(plan, t),
+  title: lossText(plan, t).replace(/[.。]$/, ''),
 });
 
 /** The cluster of a search, and all its bounds. */

@@ -1,9 +1,8 @@
 import { type JSX, useEffect, useMemo } from 'react';
 import { lossTrialFor } from '../../../engine/checker/forgetting';
 import { verdictSentences } from '../../../engine/findings/check-words';
-import { boundsText, harmfulRun, lossPlan, lossText } from '../../../engine/findings/loss-plan';
+import { boundsText, lossPlan, lossText } from '../../../engine/findings/loss-plan';
 import { type Planned, subjectOf } from '../../../engine/findings/plan';
-import { replayIn } from '../../../engine/findings/row-words';
 import { useWords } from '../../../engine/i18n/use-words';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { usePage, usePageStore } from '../../../state/page/use-page';
@@ -11,8 +10,7 @@ import { usePlayerStore } from '../../../state/player/use-player';
 import { Dialog } from '../../../ui/controls/dialog';
 import type { Checker } from './checker-ports';
 import { openPreparedRun } from './open-prepared-run';
-import { useOpenFinding } from './use-open-finding';
-import { useSearch } from './use-search';
+import { useHarmSearch } from './use-harm-search';
 
 /** “Can it do harm?” It shows the search, and gives way to the harmful run. Closing it cancels the search. */
 export function HarmDialog({ checker }: { readonly checker: Checker }): JSX.Element | null {
@@ -36,19 +34,12 @@ export function HarmDialog({ checker }: { readonly checker: Checker }): JSX.Elem
 function Search({ plan, checker }: { readonly plan: Planned; readonly checker: Checker }): JSX.Element {
   const t = useWords();
   const player = usePlayerStore();
-  const play = useOpenFinding(checker);
-  const { progress, finding, failure } = useSearch(checker.start, plan.question, true);
-  const replay = useMemo(() => replayIn(plan, finding), [plan, finding]);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: once for each run that is found
-  useEffect(() => {
-    if (replay !== null)
-      play({ ...harmfulRun(plan, replay, t), isWhole: true, origin: { about: player.getState().scenario } });
-  }, [replay]);
+  const { progress, finding, failure } = useHarmSearch(plan, checker, true, player.getState().scenario);
   const status = (): string => {
     if (plan.question === null) return t('check.impossible');
     if (failure !== null) return `${t('check.failure')} ${failure || t('check.failure.load')}`;
-    if (finding === null || replay !== null) return t('check.running');
-    if (finding.type === 'found') return t('check.notPlayable');
+    if (finding === null) return t('check.running');
+    if (finding.type === 'found') return t(finding.run === null ? 'check.notPlayable' : 'check.running');
     const [verdict, ...counts] = verdictSentences(finding, plan);
     return [finding.type === 'never' ? 'check.harm.none' : verdict, ...counts.slice(0, 1)]
       .map((each) => t(each))
@@ -61,7 +52,8 @@ function Search({ plan, checker }: { readonly plan: Planned; readonly checker: C
       </p>
       <p>
         <strong role="status">{status()}</strong>{' '}
-        {progress && t('check.soFar', { depth: progress.depth, count: progress.standsFor, isGoal: false })}
+        {progress &&
+          t('check.soFar', { depth: progress.depth, count: progress.standsFor, isGoal: Boolean(plan.question?.goal) })}
       </p>
       {finding !== null && finding.type !== 'found' && <p>{boundsText(plan, t)}</p>}
     </Dialog>

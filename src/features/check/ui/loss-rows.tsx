@@ -1,17 +1,16 @@
-import type { JSX, PropsWithChildren } from 'react';
+import { type JSX, type PropsWithChildren, useState } from 'react';
 import type { Question } from '../../../engine/checker/check';
 import type { ProtocolEntry } from '../../../engine/contract/entry';
 import type { Report } from '../../../engine/findings/job';
-import { boundsText, harmfulRun, lossText } from '../../../engine/findings/loss-plan';
+import { boundsText, lossText } from '../../../engine/findings/loss-plan';
 import type { Planned } from '../../../engine/findings/plan';
-import { replayIn } from '../../../engine/findings/row-words';
 import { useWords } from '../../../engine/i18n/use-words';
 import { usePageStore } from '../../../state/page/use-page';
 import { Chevron } from '../../../ui/controls/chevron';
 import type { Checker } from './checker-ports';
 import { openPreparedRun } from './open-prepared-run';
 import { SearchResult } from './search-result';
-import { useOpenFinding } from './use-open-finding';
+import { useHarmSearch } from './use-harm-search';
 
 interface LossRowsProps {
   readonly entry: ProtocolEntry;
@@ -28,9 +27,8 @@ export function LossRows({ entry, checker, plans, reportOn }: LossRowsProps): JS
   return (
     <tbody data-testid="losses">
       <tr className="checker-losses">
-        <th scope="rowgroup" colSpan={2}>
-          {t('check.table.loss')}
-        </th>
+        <th scope="col">{t('check.table.loss')}</th>
+        <th scope="col">{t('check.table.harm')}</th>
       </tr>
       {plans.map((plan) => (
         <LossRow key={plan.inquiry.loss} label={lossText(plan, t)}>
@@ -72,8 +70,10 @@ function Harm({
   readonly report: Report | undefined;
 }): JSX.Element {
   const t = useWords();
-  const play = useOpenFinding(checker);
-  const finding = report?.type === 'finding' ? report.finding : null;
+  // These rows are the last that the table searches, so a click does not wait for their turn.
+  const [isWanted, want] = useState(false);
+  const { progress, finding: own } = useHarmSearch(plan, checker, isWanted);
+  const finding = own ?? (report?.type === 'finding' ? report.finding : null);
   if (finding !== null && finding.type !== 'found')
     return (
       <>
@@ -82,13 +82,9 @@ function Harm({
         <small>{boundsText(plan, t)}</small>
       </>
     );
-  const show = (): void => {
-    const replay = replayIn(plan, finding);
-    if (replay !== null) play({ ...harmfulRun(plan, replay, t), isWhole: true });
-  };
   return (
-    <button type="button" disabled={finding === null} onClick={show}>
-      <SearchResult plan={plan} report={report} />
+    <button type="button" onClick={() => want(true)}>
+      <SearchResult plan={plan} report={progress ? { type: 'progress', progress } : report} />
     </button>
   );
 }
