@@ -82,6 +82,24 @@ export async function makeLateClientsLink(): Promise<Samples['links']> {
   return { name: 'zookeeper, late clients', link: await linkTo(player), shows: showsOf(player.getState()) };
 }
 
+/** A server forgets its vote, and later two entries. */
+function withLosses(): PlayerStore {
+  const scenario = known.scenarios.find(({ id }) => id === 'raft-healthy');
+  assert(scenario !== undefined, 'a released scenario stays');
+  const player = playerOf(scenario);
+  player.getState().toEnd();
+  perform(player, 'forget S2 vote', 'start S2', 'run 100ms', 'forget S2 entries 2', 'start S2', 'run 100ms');
+  return player;
+}
+
+export async function makeLossesLink(): Promise<Samples['links']> {
+  const player = withLosses();
+  return { name: 'raft, forgotten values', link: await linkTo(player), shows: showsOf(player.getState()) };
+}
+
+export const makeLossesFiles = (folder: string): readonly Samples['opened-files'][] =>
+  exportsOf('forgotten', { ...withLosses().getState(), title: 'Forgotten values' }, folder);
+
 export async function makeScenarioLinks(): Promise<readonly Samples['scenario-links'][]> {
   const links: Samples['scenario-links'][] = [];
   for (const scenario of known.scenarios) {

@@ -33,6 +33,8 @@ import {
   makeLateClientsFiles,
   makeLateClientsLink,
   makeLinks,
+  makeLossesFiles,
+  makeLossesLink,
   makeNetworkFiles,
   makeScenarioLinks,
 } from './make-runs';
@@ -57,7 +59,12 @@ export async function writeSamples(folder: string, commit: string): Promise<void
   writeFileSync(join(folder, 'release.json'), `${JSON.stringify(release)}\n`);
   const chosen = examples();
   const links = await makeLinks(chosen);
-  const files = [...makeFiles(chosen, folder), ...(await makeLateClientsFiles(folder)), ...makeNetworkFiles(folder)];
+  const files = [
+    ...makeFiles(chosen, folder),
+    ...(await makeLateClientsFiles(folder)),
+    ...makeNetworkFiles(folder),
+    ...makeLossesFiles(folder),
+  ];
   write('opened-files', files);
   write('scenario-links', await makeScenarioLinks());
   const { callsAfterPage, savedPages } = await withPage(async (visit) => {
@@ -85,6 +92,7 @@ export async function writeSamples(folder: string, commit: string): Promise<void
       ...(await withJoinedPairs(visit, links)),
       ...(await makeFindings(visit)),
       await makeLateClientsLink(),
+      await makeLossesLink(),
       ...live.links,
     ]);
     return { callsAfterPage: [...gradebooks.calls, ...charts.calls], savedPages: await makeSavedPages(visit, folder) };

@@ -99,7 +99,7 @@ export const impossibleStart = <P extends ProtocolTypes>(
 
 /** Judges the disks at the end of a run. A wiped disk breaks the promises on which the reasons rely. */
 export const judgeEnd = <P extends ProtocolTypes>(answers: Answers<P>, { interventions, head }: Trace<P>): Judgement =>
-  toArray(interventions).some(({ act }) => act.type === 'wipe')
+  toArray(interventions).some(({ act }) => act.type === 'wipe' || act.type === 'forget')
     ? unjudged
     : judge(answers, setupWith(head.world), head.world);
 

@@ -5,8 +5,8 @@ import type { CommandBody, Who } from './command';
 import { type Cursor, takeAs, takeWord } from './cursor';
 
 /** What can follow the process in `forget`. Until the command runs, a role can mean any process. */
-export function lossesFor<P extends ProtocolTypes>(protocol: Protocol<P>, { processes }: Setup<P>, who: Who | null) {
-  const meant = processes.filter(({ id }) => who?.type !== 'process' || who.id === id);
+export function lossesFor<P extends ProtocolTypes>(protocol: Protocol<P>, { processes }: Setup<P>, who: Who) {
+  const meant = processes.filter(({ id }) => who.type !== 'process' || who.id === id);
   return [...new Map(meant.flatMap(({ kind }) => lossesOf(protocol, kind)))];
 }
 

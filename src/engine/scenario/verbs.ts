@@ -1,5 +1,6 @@
 import type { VerbHelp } from '../contract/dialect';
 import type { ProtocolEntry } from '../contract/entry';
+import { lossesOf } from '../kernel/losses';
 import type { ProtocolTypes } from '../kernel/protocol';
 import type { Setup } from '../kernel/world';
 
@@ -58,10 +59,13 @@ export const expectations: readonly VerbHelp[] = [
 export const aliases: Readonly<Record<string, string>> = { kill: 'crash' };
 
 /** Adapts examples to a cluster: its names replace S1 and the blanks, and its first role replaces `leader`. */
-export function fitted<P extends ProtocolTypes>({ dialect }: ProtocolEntry<P>, { processes }: Setup<P>) {
+export function fitted<P extends ProtocolTypes>({ dialect, protocol }: ProtocolEntry<P>, { processes }: Setup<P>) {
   const names = processes.map(({ name }) => name);
   const [mainRole = names[0] ?? ''] = Object.keys(dialect.roles);
-  const samples: Readonly<Record<string, string>> = { ...dialect.samples };
+  const samples: Readonly<Record<string, string>> = {
+    ...dialect.samples,
+    loss: lossesOf(protocol, processes[0]?.kind)[0]?.[0] ?? 'NAME',
+  };
   return (verb: VerbHelp): VerbHelp => ({
     ...verb,
     example: verb.example

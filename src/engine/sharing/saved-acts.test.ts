@@ -41,6 +41,8 @@ const written: readonly (readonly [act: Act<ProtocolTypes>, form: Form])[] = [
   ],
   [{ type: 'start', process: one, voters: [one, two] }, [23, 1, [1, 2]]],
   [{ type: 'partition', groups: [[one], [two]], heals: true }, [21, [[1], [2]]]],
+  [{ type: 'forget', process: one, what: 'vote' }, [24, 1, 'vote']],
+  [{ type: 'forget', process: one, what: 'entry', count: 3 }, [25, 1, 'entry', 3]],
 ];
 
 describe('a saved act', () => {

@@ -91,6 +91,7 @@ export function actText<P extends ProtocolTypes>(
 function amountOf<P extends ProtocolTypes>(
   act: Extract<Occurrence<P>, { readonly type: 'act' }>['act'],
 ): readonly string[] {
+  if (act.type === 'forget') return act.count === undefined ? [act.what] : [act.what, String(act.count)];
   if ('factor' in act) return [`${act.factor}x`];
   if ('share' in act) return [`${Number((act.share * 100).toFixed(6))}%`];
   if ('range' in act) return [`${act.range[0]}us..${act.range[1]}us`];

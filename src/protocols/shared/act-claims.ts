@@ -27,9 +27,10 @@ const chapters: Readonly<Record<string, string>> = {
     cut: 'linkBreaks',
     heal: 'heals',
     wipe: 'wiped',
+    forget: 'forgets',
   },
 };
-const explained = new Set([...Object.keys(chapters), 'resume', 'byHand']);
+const explained = new Set([...Object.keys(chapters).filter((type) => type !== 'forget'), 'resume', 'byHand']);
 
 /**
  * Says what the last act did. Empty if it mended a network without a cut, or only prepares a crash point. If only some processes vote,

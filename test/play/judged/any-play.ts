@@ -14,6 +14,7 @@ import { messageItems } from '../../../src/ui/actions/menu/menu-items';
 import {
   clockItems,
   diskItems,
+  forgetActs,
   lifeItems,
   linkItems,
   moveActs,
@@ -126,6 +127,10 @@ const moves = [
   (move) => {
     const peer = move.dice.pick(move.world.processes.filter((each) => each !== move.process));
     choose(move, linkItems(move.world, move.process, peer));
+  },
+  ({ state, process, dice }) => {
+    const loss = dice.pick(forgetActs(process, state.entry.protocol));
+    if (loss !== undefined) state.act(loss.acts);
   },
   chooseForMessage,
   chooseForMessage,

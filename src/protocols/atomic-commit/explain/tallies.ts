@@ -63,7 +63,7 @@ function count(tally: Tally, step: Step<AtomicCommit>): void {
     if (effect.type === 'because' && effect.facts.forced === true) tally.forced++;
   }
 }
-const goesDown: readonly string[] = ['crash', 'die', 'wipe'];
+const goesDown: readonly string[] = ['crash', 'die', 'wipe', 'forget'];
 
 function countDecision(tally: Tally, rule: string, isUndone: boolean, at: number): void {
   switch (rule) {

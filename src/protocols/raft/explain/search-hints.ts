@@ -18,6 +18,7 @@ export const searchHints: SearchHints = {
       'heartbeat interval of etcd, frequent leader changes, choosing the timeout for a slow network, round trip, slow disk, 超时设置',
     'question:two-leaders-two-writes': 'split brain, network partition, old leader',
     'run:raft-election': 'states: follower, candidate, leader',
+    'run:raft-forgotten-vote': 'persistent state, votedFor',
     'run:raft-joint-consensus': 'membership change',
     'run:raft-leader-completeness': 'leader completeness, safety, 安全性',
     'run:raft-log-repair': 'AppendEntries, nextIndex, prevLogIndex, log matching',

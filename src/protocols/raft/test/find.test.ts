@@ -190,3 +190,13 @@ it.each([
   const claim = script.entry.story.claims(perform(script).trace).at(-1);
   expect(offeredBy(claim?.next ?? null, createTranslator(language))(query)).toEqual(commands);
 });
+
+it.each([
+  ['why must votedFor be persisted', 'crashes-and-retries'],
+  ['votedFor 为什么要持久化', 'what-a-restart-keeps'],
+  ['为什么 votedFor 必须持久化', 'what-a-restart-keeps'],
+])('"%s" finds its card first, and then a run that shows it', (query, card) => {
+  const found = answersTo(query);
+  expect(found[0]).toBe(card);
+  expect(found.slice(0, 5)).toContain('raft-forgotten-vote');
+});

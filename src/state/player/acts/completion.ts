@@ -6,6 +6,8 @@ import { nameIn } from '../../../engine/kernel/world';
 import type { AnyWorld } from '../../../engine/runs/any-trace';
 import { lifeVerbs } from '../../../engine/scenario/command';
 import { readerFor, readLine } from '../../../engine/scenario/read-command';
+import { lossesFor } from '../../../engine/scenario/read-forget';
+import { namesOf } from '../../../engine/scenario/read-who';
 import { expectations, fitted, verbs } from '../../../engine/scenario/verbs';
 import { conditionWords } from './condition-words';
 
@@ -80,7 +82,8 @@ function candidates(before: readonly string[], { entry, world }: Run): readonly 
   const [verb] = before;
   const names = [...Object.keys(entry.dialect.roles), ...world.setup.processes.map(({ name }) => name)];
   const players = names.map(plain);
-  if (verb === undefined) return [...firstWords(verbs.map(fitted(entry, world.setup))), plain('expect'), ...players];
+  const known = verbs.filter(({ form }) => entry.protocol.losses !== undefined || !form.startsWith('forget'));
+  if (verb === undefined) return [...firstWords(known.map(fitted(entry, world.setup))), plain('expect'), ...players];
   const isPlayer = players.some(({ word }) => word.toLowerCase() === verb);
   if (isPlayer) return before.length === 1 ? firstWords(entry.dialect.requests) : [];
   if (verb === 'run') return runWords(before.slice(1), names, entry).map(plain);
@@ -89,6 +92,7 @@ function candidates(before: readonly string[], { entry, world }: Run): readonly 
       ? [...firstWords([...entry.dialect.expectations, ...expectations]), ...players]
       : players;
   if (verb === 'note') return [];
+  if (verb === 'forget' && before.length > 1) return before.length === 2 ? lossWords(before[1], { entry, world }) : [];
   if (!lifeVerbs.some((life) => life === verb)) return players;
   const type = refusable.find((each) => each === verb);
   // A role is always a useful word, even if nobody has it now.
@@ -97,6 +101,12 @@ function candidates(before: readonly string[], { entry, world }: Run): readonly 
     return type === undefined || process === undefined || refusal(world, { type, process }) === null;
   };
   return players.filter(({ word }) => !before.includes(word.toLowerCase()) && isPossible(word));
+}
+
+function lossWords(name: string | undefined, { entry, world: { setup } }: Run): readonly Completion[] {
+  const named = namesOf(setup, entry.dialect).get(name ?? '');
+  const losses = named === undefined ? [] : lossesFor(entry.protocol, setup, { ...named, column: 0 });
+  return losses.flatMap(([what, { plural }]) => (plural === undefined ? [what] : [what, plural])).map(plain);
 }
 
 /** What the world refuses if the process is already down, or up. */

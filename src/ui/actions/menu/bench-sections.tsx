@@ -17,11 +17,13 @@ interface BenchSectionsProps {
   readonly hasDisk: boolean;
   /** The button that opens the form for a partition. */
   readonly split: JSX.Element;
+  /** The button that lists what the disk can forget. */
+  readonly forget: JSX.Element | false;
   perform(deed: AnyAct | string): void;
 }
 
 /** What the Workbench adds to the menu of a process: links, the disk, timers and requests. */
-export function BenchSections({ process, world, hasDisk, split, perform }: BenchSectionsProps): JSX.Element {
+export function BenchSections({ process, world, hasDisk, split, forget, perform }: BenchSectionsProps): JSX.Element {
   const t = useWords();
   const { portrait, dialect } = usePlayer(({ entry }) => entry);
   const name = nameIn(world, process.id);
@@ -49,7 +51,13 @@ export function BenchSections({ process, world, hasDisk, split, perform }: Bench
           <MenuRows key={other.id} items={linkItems(world, process, other)} perform={perform} />
         </section>
       )}
-      {hasDisk && <MenuSection title={t('menu.section.disk')} items={diskItems(process)} perform={perform} />}
+      {hasDisk && (
+        <section>
+          <h2>{t('menu.section.disk')}</h2>
+          <MenuRows items={diskItems(process)} perform={perform} />
+          {forget}
+        </section>
+      )}
       {timers.length > 0 && <MenuSection title={t('menu.section.timers')} items={timers} perform={perform} />}
       {process.status === 'up' && dialect.requests.length > 0 && (
         <section>

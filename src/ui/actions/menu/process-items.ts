@@ -1,7 +1,8 @@
 import type { Story } from '../../../engine/contract/story';
 import { duration, milliseconds, type ProcessId } from '../../../engine/kernel/ids';
 import { runLimits } from '../../../engine/kernel/limits';
-import type { ProtocolTypes } from '../../../engine/kernel/protocol';
+import { lossesOf } from '../../../engine/kernel/losses';
+import type { Protocol, ProtocolTypes } from '../../../engine/kernel/protocol';
 import { isFar } from '../../../engine/kernel/timing-changes';
 import { isRunning, type Link, nameIn, type Process, positionOf, type Range } from '../../../engine/kernel/world';
 import type { AnyWorld } from '../../../engine/runs/any-trace';
@@ -38,6 +39,19 @@ export function plainDiskItems(
   const factor = Math.min(slower.most, Math.max(slower.value, needed));
   return diskItems(process).map(({ id, actFor }) => item(id, actFor && (() => actFor(factor))));
 }
+
+/** For each value that the disk of a process can lose: the acts that restart it without that value. */
+export const forgetActs = (
+  { id: process, kind }: AnyProcess,
+  protocol: Protocol<ProtocolTypes>,
+): readonly { readonly what: string; readonly acts: readonly AnyAct[] }[] =>
+  lossesOf(protocol, kind).map(([what]) => ({
+    what,
+    acts: [
+      { type: 'forget', process, what },
+      { type: 'start', process },
+    ],
+  }));
 
 /** With a larger factor, the first late heartbeat would start an election in Raft. */
 const farFactor = 8;

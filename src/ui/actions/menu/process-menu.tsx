@@ -13,7 +13,7 @@ import { hasScissors } from '../hands/offer-scissors';
 import { BenchSections } from './bench-sections';
 import type { AnyAct } from './menu-items';
 import { MenuRows } from './menu-rows';
-import { clockItems, firingItems, lifeItems, moveActs, peerItems, plainDiskItems } from './process-items';
+import { clockItems, firingItems, forgetActs, lifeItems, moveActs, peerItems, plainDiskItems } from './process-items';
 import { VariableList } from './variable-list';
 import './process-menu.css';
 
@@ -26,14 +26,14 @@ export interface ProcessMenuProps {
   close(): void;
 }
 
-/** The menu behind "More": the variables, and six verbs after those of the protocol. The Workbench adds everything that needs a number or a text. */
+/** The menu behind "More": the variables, and the common verbs after those of the protocol. The Workbench adds everything that needs a number or a text. */
 export function ProcessMenu({ process, world, variables, anchor, perform, close }: ProcessMenuProps): JSX.Element {
   const t = useWords();
   const player = usePlayerStore();
-  const { story, portrait } = usePlayer(({ entry }) => entry);
+  const { story, portrait, protocol } = usePlayer(({ entry }) => entry);
   const isWorkbench = usePlayer((state) => state.isWorkbench);
   const openDialog = useOpenDialog();
-  const [areLinksShown, showLinks] = useState(false);
+  const [shown, show] = useState<'all' | 'links' | 'losses'>('all');
   const name = nameIn(world, process.id);
   const hasDisk = story.place(process, world).isDiskless !== true;
   const openSplit = (): void => {
@@ -46,7 +46,32 @@ export function ProcessMenu({ process, world, variables, anchor, perform, close 
     </button>
   );
   const menu = { name: t('menu.of', { what: name }), anchor, close };
-  if (areLinksShown)
+  const losses = forgetActs(process, protocol);
+  const forget = losses.length > 0 && (
+    <button type="button" onClick={() => show('losses')} data-menu-item="forget">
+      {t('menu.forget')}
+    </button>
+  );
+  if (shown === 'losses')
+    return (
+      <Menu {...menu}>
+        <section className="process-menu" key="losses" ref={focusFirst}>
+          <h2>{t('menu.forget.title', { name })}</h2>
+          {losses.map(({ what, acts }) => (
+            <button
+              key={what}
+              type="button"
+              onClick={() => perform(acts, t('story.did.forget', { name }))}
+              data-menu-item={`forget-${what}`}
+            >
+              {t('menu.forget.what', { what })}
+              <code aria-hidden="true">{`forget ${name} ${what}`}</code>
+            </button>
+          ))}
+        </section>
+      </Menu>
+    );
+  if (shown === 'links')
     return (
       <Menu {...menu}>
         <section className="process-menu" key="links" ref={focusFirst}>
@@ -71,6 +96,7 @@ export function ProcessMenu({ process, world, variables, anchor, perform, close 
           </button>
         ))}
         <MenuRows items={[...timers, ...lifeItems(process), ...more]} perform={perform} />
+        {!isWorkbench && forget}
         {!isWorkbench && world.processes.length > 1 && (
           <>
             <button
@@ -80,13 +106,13 @@ export function ProcessMenu({ process, world, variables, anchor, perform, close 
             >
               {t(`menu.${move.id}`)}
             </button>
-            <button type="button" onClick={() => showLinks(true)} data-menu-item="links">
+            <button type="button" onClick={() => show('links')} data-menu-item="links">
               {t('hands.oneLink')}
             </button>
           </>
         )}
       </section>
-      {isWorkbench && <BenchSections {...{ process, world, perform, hasDisk, split }} />}
+      {isWorkbench && <BenchSections {...{ process, world, perform, hasDisk, split, forget }} />}
     </Menu>
   );
 }

@@ -7,6 +7,7 @@ import type { Sentence } from '../../../../engine/kernel/sentence';
 import { at, last, slice } from '../../../../engine/kernel/vector';
 import { nameIn, processOf } from '../../../../engine/kernel/world';
 import { actClaims } from '../../../shared/act-claims';
+import { toldLoss } from '../../../shared/forgotten';
 import { isFirstStart } from '../../../shared/is-first-start';
 import { linksAtOnce, namesOf } from '../../../shared/links-at-once';
 import { about } from '../../../shared/story';
@@ -18,6 +19,7 @@ import { writeRequest } from '../dialect/request-words';
 import { claimOf, ifAllSaidYes, waitsForOthers, whatIf } from './claim';
 import { type CommitPast, type Course, courseOf, decisionsIn, hasVoted, rulesIn, sentSince } from './course';
 import { restartCause } from './decision-causes';
+import { had } from './forgotten';
 import type { Claim } from './kinds';
 import { namesFor, say } from './parts';
 
@@ -46,7 +48,7 @@ function claimsFor(past: CommitPast, done: Done): readonly Claim[] {
   const usual = done.act.type === 'request' ? [] : actClaims(then, writeRequest);
   const claims =
     special === null
-      ? usual.map((claim) => ({ ...claim, because: reasonFor(then, done) ?? claim.because }))
+      ? usual.map((claim) => ({ ...claim, because: reasonFor(then, done) ?? claim.because, ...toldLoss(then, had) }))
       : [{ ...special, chapter: usual[0]?.chapter ?? null }];
   told.set(done, claims);
   return claims;

@@ -2,7 +2,7 @@ import { waitingMessages } from '../../../../engine/kernel/by-hand';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import { actorOf, arrivalIn, newlyBroken } from '../../../../engine/kernel/run';
 import type { Sentence } from '../../../../engine/kernel/sentence';
-import { slice, toArray } from '../../../../engine/kernel/vector';
+import { at, slice, toArray } from '../../../../engine/kernel/vector';
 import { hasCutLink, isRunning, nameIn, processOf } from '../../../../engine/kernel/world';
 import { handFired } from '../../../shared/hand-fired';
 import { about, alarm, claim, news } from '../../../shared/story';
@@ -11,6 +11,7 @@ import { sumOf } from '../../model/processes';
 import { decisionIn } from '../../model/records';
 import { claimOf, whatIf } from './claim';
 import { type CommitPast, type Course, choiceBefore, courseOf, decisionsIn, rulesIn } from './course';
+import { lossBehind } from './forgotten';
 import type { Claim } from './kinds';
 import { namesFor, say } from './parts';
 import { timeoutCause } from './timeouts';
@@ -154,6 +155,12 @@ function wipedIn(past: CommitPast, { from }: Course): string {
       ),
   );
   return found?.act.type === 'wipe' ? nameIn(past, found.act.process) : '';
+}
+
+/** The forgotten record that explains the newest broken property, or null. */
+export function forgottenBehind(past: CommitPast, course: Course): Sentence | null {
+  const tx = Number(at(past.violations, past.violations.length - 1)?.facts.tx ?? course.tx);
+  return lossBehind(past, tx, past.setup.rulesOff.length === 0 && wipedIn(past, course) === '');
 }
 
 /** Whether the user has fired a timer although a message or the coordinator would have come first. */

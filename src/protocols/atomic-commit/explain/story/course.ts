@@ -76,7 +76,7 @@ export function hasVoted({ steps }: CommitPast, { process, step }: Milestone): b
   }
   return true;
 }
-const ends: ReadonlySet<string> = new Set(['crash', 'die', 'wipe']);
+const ends: ReadonlySet<string> = new Set(['crash', 'die', 'wipe', 'forget']);
 
 /** The messages of these types that the coordinator has sent since a step. */
 export function sentSince({ steps, setup }: CommitPast, from: number, types: readonly MessageType[]) {

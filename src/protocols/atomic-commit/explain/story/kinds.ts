@@ -37,6 +37,7 @@ export const claimKinds = [
   'alone',
   'failed',
   'helps',
+  'abortsAfterYes',
   'unasked',
   'ownLog',
   'all.commit',

@@ -11,6 +11,7 @@ import { type CommitProcess, isParticipant, participantOf } from '../../model/pr
 import { decisionIn } from '../../model/records';
 import type { AtomicCommit } from '../../model/state';
 import type { CommitPast } from './course';
+import { lostRecord } from './forgotten';
 import { isForgotten } from './outcome';
 import { blockedIn } from './standing';
 
@@ -39,7 +40,8 @@ function fateOf(past: CommitPast, asked: ClientRequest<AtomicCommit>): Fate | nu
   }
   const isErased = ({ id }: CommitProcess): boolean => {
     const vote = events.findLast(({ process, type }) => process === id && type === 'vote');
-    return vote !== undefined && wipedSince(past, vote.step).includes(id);
+    if (vote === undefined) return false;
+    return wipedSince(past, vote.step).includes(id) || Number(lostRecord(past, tx, ['prepared'], id)?.step) > vote.step;
   };
   if (decision === 'commit' && participants.some(isErased)) return partlyGone(asked);
   const count = blockedIn(world).filter((each) => participantOf(each)?.tx === tx).length;
@@ -59,7 +61,9 @@ function fateOf(past: CommitPast, asked: ClientRequest<AtomicCommit>): Fate | nu
 const hasStoppedSince = ({ interventions }: CommitPast, id: ProcessId, since: StepIndex): boolean =>
   toArray(interventions).some(
     ({ act, step }) =>
-      step > since && (act.type === 'crash' || act.type === 'die' || act.type === 'wipe') && act.process === id,
+      step > since &&
+      (act.type === 'crash' || act.type === 'die' || act.type === 'wipe' || act.type === 'forget') &&
+      act.process === id,
   );
 
 /** A vote, a PreCommit, or a decision on which a process has acted. Its log can lack it: logs drop old records, and some are never forced. */

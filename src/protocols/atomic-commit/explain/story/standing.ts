@@ -120,7 +120,9 @@ function isAboutAct({ steps, head: { world } }: CommitPast): boolean {
     if (step === undefined || !isEventful(step, world, { tokens })) continue;
     if (step.occurrence.type !== 'act') return false;
     const { act } = step.occurrence;
-    return ['start', 'wipe', 'crash', 'die', 'pause', 'resume', 'partition', 'cut', 'heal'].includes(act.type);
+    return ['start', 'wipe', 'forget', 'crash', 'die', 'pause', 'resume', 'partition', 'cut', 'heal'].includes(
+      act.type,
+    );
   }
   return false;
 }

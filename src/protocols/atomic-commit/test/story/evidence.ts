@@ -220,6 +220,7 @@ export const evidence: Readonly<Record<string, Check>> = {
   alone: decidesSo,
   failed: decides('abort'),
   helps: decides('abort'),
+  abortsAfterYes: decides('abort'),
   unasked: ({ named }) => stateOf(named) === 'aborted',
   ownLog: decides('abort'),
   'all.commit': all('commit'),

@@ -5,10 +5,10 @@ import { isShipped } from '../../../../engine/kernel/code';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import type { Facts } from '../../../../engine/kernel/protocol';
 import { actorOf, worldAt } from '../../../../engine/kernel/run';
-import type { Sentence } from '../../../../engine/kernel/sentence';
 import { at, last, slice } from '../../../../engine/kernel/vector';
 import { isRunning, nameIn, positionOf, processOf, type World } from '../../../../engine/kernel/world';
 import { hasFaultAct } from '../../../shared/act-claims';
+import { toldLoss } from '../../../shared/forgotten';
 import { unusual } from '../../../shared/key-sentences';
 import { about, claim, news } from '../../../shared/story';
 import { newestOf, textOf } from '../../model/ballots';
@@ -18,6 +18,7 @@ import type { Paxos } from '../../model/state';
 import { writeRequest } from '../dialect/request-words';
 import { type Choice, chosenIn, contextOf, phaseOf } from '../group';
 import { hopelessPhase, inVain, isInVain } from '../in-vain';
+import { despiteLosses, had, lossBehind, toldLapse } from './forgotten';
 import type { Claim } from './kinds';
 import {
   brokenClaims,
@@ -36,6 +37,7 @@ import {
 import { withUnserved } from './unserved';
 import { reportedCause } from './value-causes';
 import { whyAgain } from './why-again';
+import { quorumsApart, whyOther } from './why-broken';
 import { whyOwnValue } from './why-own-value';
 
 type PaxosPast = Past<Paxos>;
@@ -50,9 +52,12 @@ export function claims(past: PaxosPast): readonly Claim[] {
           (act) => tellAct(past, withUnserved(past, act)),
           writeRequest,
         );
-  const now = latest === null ? opening(past) : endOfDuel(past, latest);
+  const now = latest === null ? opening(past) : despiteLosses(past, endOfDuel(past, latest));
   return [
-    ...brokenClaims(past, (invariant, values) => quorumsApart(past) ?? whyOther(past, invariant, values)),
+    ...brokenClaims(
+      past,
+      (invariant, values) => lossBehind(past) ?? quorumsApart(past) ?? whyOther(past, invariant, values),
+    ),
     now,
     ...refusals(past),
     ...backOffs(past),
@@ -140,6 +145,8 @@ function tellAct(past: PaxosPast, act: Claim): Claim {
   const { main } = past.setup.config;
   const answer = answeredAtOnce(past);
   if (answer !== null) return answer;
+  const loss = toldLoss(past, had);
+  if (loss !== null) return { ...act, ...loss };
   if (done?.act.type === 'request' && done.act.request.type === 'propose' && main !== null && isAsked(past, main)) {
     const { process, request } = done.act;
     const values = { name: nameIn(past, process), value: request.value, main: nameIn(past, main) };
@@ -192,14 +199,18 @@ export function goesBack<P extends Paxos | FastPaxos>(past: Past<P>, { process, 
 function tell(past: PaxosPast, reached: Milestone): Claim | null {
   const { process, milestone, facts, step } = reached;
   const values = { ...facts, name: nameIn(past, process) };
+  const lapse = toldLapse(past, reached);
   switch (milestone) {
+    case 'promised':
+      return lapse;
     case 'prepared':
-      return prepares(past, reached, values);
+      return lapse ?? prepares(past, reached, values);
     case 'proposed':
       return proposes(past, reached, values);
     case 'accepted': {
       const chosen = chosenIn(past);
-      const broken = brokenPromise(past, reached) ?? forgottenPromise(past, reached) ?? goesBack(past, reached);
+      const broken =
+        lapse ?? brokenPromise(past, reached) ?? forgottenPromise(past, reached) ?? goesBack(past, reached);
       if (chosen?.step !== step) return broken;
       const told = claimOf(
         'chosen',
@@ -294,35 +305,6 @@ function proposes(past: PaxosPast, reached: Milestone, values: Facts): Claim {
   const report = { value: heard.value, from: nameIn(past, heard.from) };
   const cause = reportedCause(process, report, isOther ? String(facts.wanted) : null);
   return claimOf(isOther ? 'mustPropose' : 'mustKeep', process, values, { ...more, because, cause, isKey: isOther });
-}
-
-/** More do not fit into a reason. */
-const mostNames = 5;
-
-/** The acceptors that have chosen the first value, and the others on which a newer ballot has relied. */
-function quorumsApart(past: PaxosPast): Sentence | null {
-  const chosen = chosenIn(past);
-  if (chosen === null || !past.setup.rulesOff.includes('quorums-meet')) return null;
-  const namesOf = (ids: readonly ProcessId[]) => ids.map((id) => nameIn(past, id)).toSorted();
-  for (const member of past.head.world.processes) {
-    const { proposal, promises = [] } = contextOf(member)?.proposer ?? {};
-    if (!proposal || promises.length === 0 || proposal.ballot <= chosen.ballot || proposal.value === chosen.value)
-      continue;
-    const [accepted, promised] = [namesOf(chosen.by), namesOf(promises.map(({ from }) => from))];
-    if (accepted.length + promised.length <= mostNames && !accepted.some((name) => promised.includes(name)))
-      return say('because.apart', { name: nameIn(past, member.id), chosen: chosen.value, accepted, promised });
-  }
-  return null;
-}
-
-/** How a proposer has come to propose another value than the chosen one, if one rule about the reports of phase 1 is off. */
-function whyOther({ head, setup }: PaxosPast, invariant: string, values: Facts): Sentence | null {
-  const promises = contextOf(processOf(head.world, values.process as ProcessId))?.proposer.promises ?? [];
-  if (invariant !== 'later-ballots-agree' || promises.length === 0) return null;
-  const reporter = promises.find(({ accepted }) => accepted?.value === values.chosen);
-  const rule = reporter ? 'takes-newest-value' : 'reports-accepted';
-  const from = reporter ? nameIn(head.world, reporter.from) : 'none';
-  return setup.rulesOff.join() === rule ? say('because.ignoresReport', { ...values, from }) : null;
 }
 
 /** The messages that have got a value chosen. */

@@ -77,6 +77,9 @@ export const claimKinds = [
   'knowsNothing',
   'breaksPromise',
   'forgotPromise',
+  'promisesOlder',
+  'reportsNothing',
+  'reusesBallot',
   'goesBack',
 ] as const;
 

@@ -62,6 +62,12 @@ export const sharedTruths: Told<Paxos>['lasting'] = {
   'claim.inVain': isOutOfReach,
   'claim.breaksPromise': acceptsBelowPromise('keeps-promise'),
   'claim.forgotPromise': acceptsBelowPromise('promise-on-disk'),
+  'claim.promisesOlder': (past, { name, ballot, promised }) =>
+    ballot < promised && reached(past, 'promised', name).at(-1)?.facts.ballot === ballot,
+  'claim.reportsNothing': (past, { name, ballot }) =>
+    reached(past, 'accepted', name).length > 0 && reached(past, 'promised', name).at(-1)?.facts.ballot === ballot,
+  'claim.reusesBallot': (past, { name, ballot }) =>
+    reached(past, 'prepared', name).filter(({ facts }) => facts.ballot === ballot).length > 1,
   'claim.goesBack': (past, { name, newer, older }) => {
     const ballots = reached(past, 'accepted', name).map(({ facts }) => `${facts.ballot}: ${facts.value}`);
     return (

@@ -7,6 +7,7 @@ import type { Step } from '../../../../engine/kernel/trace';
 import { slice } from '../../../../engine/kernel/vector';
 import { isRunning, nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { actClaims } from '../../../shared/act-claims';
+import { toldLoss } from '../../../shared/forgotten';
 import { isFirstStart } from '../../../shared/is-first-start';
 import { unusual } from '../../../shared/key-sentences';
 import { majority } from '../../../shared/quorum';
@@ -16,6 +17,7 @@ import type { Raft } from '../../model/state';
 import { contextOf, leaders, membersOf } from '../cluster';
 import { isNewsTimer } from './campaign-claims';
 import { shortRequest } from './entry-name';
+import { had } from './forgotten';
 import type { Claim } from './kinds';
 import { areEnough, haveSameVoters, isUp, overviewOf, reachesMajority } from './overview';
 import { requestClaim } from './request-claims';
@@ -32,7 +34,8 @@ export function actClaim(
   const { members } = overviewOf(world);
   // During a joint change, the number of voters on a side says nothing.
   const counted = isJoint(members) ? undefined : members.voters;
-  const [plain] = actClaims(rewind(past, index, { world, ghost: null }), shortRequest, counted);
+  const then = rewind(past, index, { world, ghost: null });
+  const [plain] = actClaims(then, shortRequest, counted);
   if (plain === undefined || occurrence.type !== 'act') return null;
   const { act } = occurrence;
   if (act.type === 'timer' && !isNewsTimer(world, act)) return null;
@@ -40,6 +43,8 @@ export function actClaim(
     const trial = act.isAdded && saying('trial', null, plain.says.values);
     return { ...plain, ...trial, ...requestClaim({ past, world, actor: act.process }, act.request, effects) };
   }
+  const loss = toldLoss(then, (lost) => had(past, lost));
+  if (loss !== null) return { ...plain, ...loss };
   return { ...plain, ...meaningOf({ before: () => worldAt(past, index - 1), world, index }, act, plain) };
 }
 

@@ -26,6 +26,7 @@ import type { Raft } from '../../model/state';
 import { stableOf, stateOf } from '../cluster';
 import { entryName, entryOn } from './entry-name';
 import { clockOf, lostDisk, unlessOff } from './event';
+import { lossBehind } from './forgotten';
 import type { Claim } from './kinds';
 import { overviewOf } from './overview';
 import { ruleOff, say } from './say';
@@ -63,10 +64,12 @@ export function brokenClaim(past: Past<Raft>): Claim | null {
   const cause = isHurried ? 'old.byHand' : isRiskyRead ? `old.${config.reads}` : 'broken';
   const missed = rulesOff.find((rule) => protects[found.invariant]?.some((each) => each === rule));
   const because =
+    lossBehind(past, found) ??
     (rulesOff.length === 0 ? lostDisk(past) : null) ??
     erasedSince(past, found) ??
     ownReason(past, found, { name, other: second }) ??
     ruleOff(missed === undefined ? rulesOff : [missed]) ??
+    lostDisk(past) ??
     unlessOff(past, cause, { clock: clockOf(past, process as ProcessId) });
   const actor = typeof process === 'number' ? (process as ProcessId) : null;
   return claim('broken', say(`broken.${(lost && fateOf(past, lost)) ?? found.invariant}`, values), alarm, {

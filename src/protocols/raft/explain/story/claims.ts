@@ -9,6 +9,7 @@ import { about } from '../../../shared/story';
 import { lastIndex } from '../../model/log';
 import type { Raft } from '../../model/state';
 import { brokenClaim } from './broken-claim';
+import { despiteLosses } from './forgotten';
 import type { Claim } from './kinds';
 import { latestNews, standing } from './news';
 import { overviewOf } from './overview';
@@ -25,7 +26,9 @@ export function claims(past: Past<Raft>): readonly Claim[] {
   const isAct = news !== null && at(past.steps, news.step)?.occurrence.type === 'act';
   const rest =
     isAct && overviewOf(past.head.world).leader === null ? { ...standing(past.head.world), weight: 0 } : null;
-  return [brokenClaim(past), told, ...situation(past), rest].filter((each) => each !== null);
+  return [brokenClaim(past), told, ...situation(past), rest].flatMap(
+    (each) => (each && despiteLosses(past, each)) ?? [],
+  );
 }
 
 /** The page gets plain data. */

@@ -15,6 +15,7 @@ import type { Raft } from '../../model/state';
 import { contextOf, isOpen, membersOf, type Server, stableOf, stateOf, termOf, wouldVote } from '../cluster';
 import { entryOn } from './entry-name';
 import { type Event, unlessOff } from './event';
+import { forgottenVote } from './forgotten';
 import type { Claim } from './kinds';
 import { areEnough, areLinked, overviewOf, reachesMajority } from './overview';
 import { votedCause } from './refusal-causes';
@@ -23,15 +24,18 @@ import { afterSuccess } from './situation';
 import { whileCampaigns, whileIn, whileLeads } from './stays-true';
 import { rivalsIn, votersFor, winningVotes } from './tallies';
 
-/** A second vote in one term. Only a rule that is off allows it. */
-export function toldSecondVote({ past, step, world, actor }: Event, candidate: ProcessId, term: number): Claim | null {
-  if (!world.setup.rulesOff.some((rule) => rule === 'one-vote-a-term' || rule === 'vote-on-disk')) return null;
+/** A second vote in one term. Only a forgotten vote or a rule that is off allows it. */
+export function toldSecondVote(event: Event, candidate: ProcessId, term: number): Claim | null {
+  const { past, step, world, actor } = event;
+  const forgotten = forgottenVote(event, term);
+  const isAllowed = world.setup.rulesOff.some((rule) => rule === 'one-vote-a-term' || rule === 'vote-on-disk');
+  if (forgotten === null && !isAllowed) return null;
   const kept = processOf(worldAt(past, step.index - 1), actor)?.disk.stable;
   const remembered = kept?.term === term ? kept.votedFor : null;
-  const first = remembered ?? firstVoteOf({ past, step, actor }, term);
+  const first = forgotten ?? remembered ?? firstVoteOf({ past, step, actor }, term);
   if (first === null || first === candidate) return null;
   // Two votes can also wait for the same write, and leave together.
-  const hasForgotten = remembered === null && world.setup.rulesOff.includes('vote-on-disk');
+  const hasForgotten = forgotten !== null || (remembered === null && world.setup.rulesOff.includes('vote-on-disk'));
   return claimOf(
     'votesAgain',
     actor,

@@ -5,8 +5,10 @@ import type { Sentence } from '../../../../engine/kernel/sentence';
 import type { Step } from '../../../../engine/kernel/trace';
 import { toArray } from '../../../../engine/kernel/vector';
 import { nameIn, processOf, type World } from '../../../../engine/kernel/world';
+import { forgottenIn } from '../../../shared/forgotten';
 import type { SafetyRule } from '../../model/rules';
 import type { Raft } from '../../model/state';
+import { blame, lossBehind } from './forgotten';
 import { say } from './say';
 
 /** What a claim about an event can use. */
@@ -86,6 +88,11 @@ export function logRuleOff({ setup }: Pick<World<Raft>, 'setup'>): Sentence | nu
 /** Raft relies on what the disks keep. So if the rules about the log are on and a property is broken, a lost disk is the reason. */
 export function lostDisk(past: Past<Raft>): Sentence | null {
   const wiped = toArray(past.interventions).find(({ act }) => act.type === 'wipe')?.act;
-  const isHarmed = wiped?.type === 'wipe' && past.violations.length > 0 && logRuleOff(past) === null;
-  return isHarmed ? say('because.wiped', { name: nameIn(past, wiped.process) }) : null;
+  if (past.violations.length === 0 || logRuleOff(past) !== null) return null;
+  if (wiped?.type === 'wipe') return say('because.wiped', { name: nameIn(past, wiped.process) });
+  // A read that does not ask a majority can be old without any loss.
+  const isReadSafe = !['lease', 'leader', 'follower'].includes(past.setup.config.reads);
+  const first = toArray(past.violations).find(({ invariant }) => isReadSafe || invariant !== 'fresh-reads');
+  const lost = first && forgottenIn(past).findLast(({ step }) => step <= first.step);
+  return first && lost ? (lossBehind(past, first) ?? blame(lost)) : null;
 }

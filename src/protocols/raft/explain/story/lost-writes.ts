@@ -29,7 +29,7 @@ export function lostWrites({ past, world, actor }: Event, log: Log, since: numbe
   if (newest === undefined) return null;
   const count = lost.length;
   // Only an erased disk can undo what was committed.
-  const isErased = toArray(past.interventions).some(({ act }) => act.type === 'wipe');
+  const isErased = toArray(past.interventions).some(({ act }) => act.type === 'wipe' || act.type === 'forget');
   const fate = isErased ? 'gone' : 'uncommitted';
   return claimOf(
     'lostWrites',

@@ -25,6 +25,7 @@ import {
 } from './election-claims';
 import { answered, commitClaim, dropped, membersCommitted } from './entry-claims';
 import type { Event } from './event';
+import { toldBlindVote, withShorterLog } from './forgotten';
 import type { Claim } from './kinds';
 import { newcomerRules, toldNewcomers } from './newcomer-claims';
 import { areLinked, overviewOf, reachesMajority } from './overview';
@@ -126,6 +127,7 @@ function effectClaim(event: Event, effect: Effect<Raft>): Claim | null {
   if (effect.type === 'send' && isVote(effect))
     return (
       toldSecondVote(event, effect.to, effect.message.term) ??
+      toldBlindVote(event, effect.to, effect.message.term) ??
       toldBadVote(event, effect.to, effect.message.term) ??
       toldListVote(event, effect.to, effect.message.term) ??
       toldVote(event, effect.to, effect.message.term)
@@ -135,7 +137,7 @@ function effectClaim(event: Event, effect: Effect<Raft>): Claim | null {
   const { milestone, facts } = effect;
   switch (milestone) {
     case 'campaigned':
-      return toldCampaign(event, Number(facts.term));
+      return withShorterLog(event, toldCampaign(event, Number(facts.term)));
     case 'leaderElected':
       return toldWin(event, Number(facts.term));
     case 'steppedDown':

@@ -1,0 +1,68 @@
+import type { Past } from '../../../../engine/contract/story';
+import type { Sentence } from '../../../../engine/kernel/sentence';
+import { toArray } from '../../../../engine/kernel/vector';
+import { type Forgotten, forgottenIn } from '../../../shared/forgotten';
+import { unusual } from '../../../shared/key-sentences';
+import type { Paxos } from '../../model/state';
+import type { Claim, ClaimKind } from './kinds';
+import { claimOf, type Milestone, say } from './parts';
+
+// What the story says after the act `forget`.
+
+type Lost = Forgotten<Paxos>;
+
+/** What the disk had before the act. */
+export function had({ what, before: { promised, used, accepted } }: Lost): Sentence {
+  if (what === 'accepted') return say('because.had.accepted', { ...accepted });
+  return what === 'promise' ? say('because.had.promise', { promised }) : say('because.had.ballot', { used });
+}
+
+/** The loss without which a process would not have reached this milestone, or would have reported a value with it. */
+function lapseIn(past: Past<Paxos>, reached: Milestone): { readonly kind: ClaimKind; readonly lost: Lost } | null {
+  const { process, milestone, facts, step } = reached;
+  const ballot = Number(facts.ballot);
+  for (const lost of forgottenIn(past).toReversed()) {
+    if (lost.process !== process || lost.step > step) continue;
+    const { what, before } = lost;
+    const own = toArray(past.milestones).filter((each) => each.process === process && each.step < step);
+    if (what === 'promise' && ballot < before.promised && milestone === 'accepted')
+      return { kind: 'forgotPromise', lost };
+    if (what === 'promise' && ballot < before.promised && milestone === 'promised')
+      return { kind: 'promisesOlder', lost };
+    const hasAcceptedSince = own.some((each) => each.milestone === 'accepted' && each.step > lost.step);
+    if (what === 'accepted' && milestone === 'promised' && !hasAcceptedSince) return { kind: 'reportsNothing', lost };
+    const wasUsed =
+      ballot === before.used ||
+      own.some((each) => each.milestone === 'prepared' && each.step < lost.step && each.facts.ballot === ballot);
+    if (what === 'ballot' && milestone === 'prepared' && wasUsed) return { kind: 'reusesBallot', lost };
+  }
+  return null;
+}
+
+/** A step that would have gone otherwise with the whole disk. */
+export function toldLapse(past: Past<Paxos>, reached: Milestone): Claim | null {
+  const lapse = lapseIn(past, reached);
+  if (lapse === null) return null;
+  const { name, before } = lapse.lost;
+  const values = { name, ballot: Number(reached.facts.ballot), promised: before.promised };
+  const because =
+    lapse.kind === 'reportsNothing'
+      ? say('because.reportsNothing', { ...before.accepted })
+      : say(lapse.kind === 'reusesBallot' ? 'because.reusesBallot' : 'because.wouldRefuse');
+  return claimOf(lapse.kind, reached.process, values, { because: unusual(because), isKey: true });
+}
+
+/** The newest loss that has changed a step. */
+export function lossBehind(past: Past<Paxos>): Sentence | null {
+  if (forgottenIn(past).length === 0) return null;
+  const lost = toArray(past.milestones)
+    .flatMap((reached) => lapseIn(past, reached)?.lost ?? [])
+    .at(-1);
+  return lost === undefined ? null : say('because.forgot', { name: lost.name, what: lost.what });
+}
+
+/** That a chosen value stays is certain only if the disks keep everything. */
+export const despiteLosses = (past: Past<Paxos>, claim: Claim): Claim =>
+  (claim.kind === 'learned' || claim.kind === 'answers') && forgottenIn(past).length > 0
+    ? { ...claim, because: null }
+    : claim;
