@@ -12,14 +12,14 @@ import { HarmDialog } from './harm-dialog';
 import { startSearch } from './use-search';
 
 it('“Can it do harm?” names its bounds if it has found nothing', () => {
-  const { model, question } = lossPlan(planFor('raft', null), 0);
+  const { entry, model, question } = lossPlan(planFor('raft', null), 0);
   // Without a restart, the forgotten vote is harmless.
   const harmless = { ...question, bounds: { ...question.bounds, restarts: 0 } };
   const finding = finished(check(model, harmless, { states: 1e6, bytes: 1e9, walks: 0 }));
   const start = (_, report) => report({ type: 'finding', finding });
   startSearch(start, question, glance, () => {});
 
-  const page = createPage(playerOf('---\nprotocol: raft\nservers: 5\n---\n'));
+  const page = createPage(playerOf('---\nprotocol: raft\nservers: 5\n---\n', undefined, entry));
   page.getState().openDialog('harm', { loss: { what: 'vote', kind: 'server' } });
   const markup = markupIn(page, <HarmDialog checker={{ registry: { entries, scenarios: [] }, models, start }} />);
   expect(markup).toMatch(
