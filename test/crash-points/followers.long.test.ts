@@ -161,6 +161,18 @@ describe('the story', () => {
     expect(english(headlineScene(get()).claim.says)).toBe(ending);
   });
 
+  it('tells the return even if the user restarts the victim before the story has ended', async () => {
+    const get = await played('twoPhase', 'participant-voted');
+    get().seekStep(
+      narrationOf(get())
+        .quick()
+        .keys.find(({ claim }) => claim.kind === 'all.commit').step,
+    );
+    pressButton(get(), 'restore');
+    get().toEnd();
+    expect(english(headlineScene(get()).claim.says)).toBe('P3 found its Yes, asked C, and committed.');
+  });
+
   it.each(['zookeeper', 'raft', 'multi'])('of %s says that the death hardly shows', async (kind) => {
     const get = await played(kind, 'follower-saved');
     expect(english(headlineScene(get()).claim.because)).toContain('hardly shows');

@@ -1,9 +1,10 @@
 import type { Claim } from '../contract/story';
 import { isShipped } from '../kernel/code';
-import type { StepIndex } from '../kernel/ids';
+import { type StepIndex, stepIndex } from '../kernel/ids';
 import { toArray } from '../kernel/vector';
 import { nameIn } from '../kernel/world';
 import type { AnyTrace } from '../runs/any-trace';
+import { runUpTo } from '../runs/selectors';
 import { receiptOf } from '../story/receipts';
 import type { NarratedPoint } from './narration';
 
@@ -17,12 +18,15 @@ export function pointEnd(claim: Claim, played: NarratedPoint, past: AnyTrace): C
     if (point.whyUnnoticed === undefined || heard !== 'ok' || claim.kind !== 'fate') return claim;
     return { ...claim, because: { ...point.whyUnnoticed, values: { name: nameIn(past, victim) } } };
   }
-  if (restartStep(played, past) === null || start.entry.story.waiting?.(past)) return claim;
+  const restart = restartStep(played, past);
+  if (restart === null || start.entry.story.waiting?.(past)) return claim;
   const now = { ...played, world: past.head.world, steps: toArray(past.steps, played.askedAt) };
   const recovery = point.recovery?.({ ...played, world: played.trace.head.world }, now, fate) ?? null;
   if (recovery === null) return claim;
   // If the request has waited for the victim, its fate is the greater news.
-  if (claim.kind === 'fate') return { ...claim, because: recovery.says };
+  const before = receiptOf(runUpTo(past, stepIndex(restart - 1)), start.entry, request);
+  const hasWaited = before.heard !== heard || before.fate?.type !== fate?.type;
+  if (claim.kind === 'fate' && hasWaited) return { ...claim, because: recovery.says };
   return { ...claim, ...recovery, contest: null, cause: undefined };
 }
 
