@@ -2,7 +2,6 @@ import { entryOf, type ProtocolEntry } from '../../engine/contract/entry';
 import { withFaults } from '../shared/faults/with-faults';
 import { withOwnRules } from '../shared/own-rule';
 import { withCode } from '../shared/with-code';
-import { crashTable } from './explain/crash-points';
 import { dialect } from './explain/dialect/dialect';
 import { portrait } from './explain/portrait';
 import { drawElection } from './explain/puzzles/draw-election';
@@ -23,7 +22,7 @@ export const raftEntry: ProtocolEntry<Raft> = {
   firstView: 'states',
   puzzles: { 'raft-election': drawElection, 'raft-logs': drawLogs },
   annotator: async () => (await import('./explain/annotator')).annotator,
-  crashPoints: crashTable,
+  crashPoints: async () => (await import('./explain/crash-points')).crashTable,
   answers: async () => (await import('./explain/answers')).answers,
 };
 export const entries = [entryOf(raftEntry)];
