@@ -52,6 +52,13 @@ describe('a crash that also loses a value', () => {
     },
   );
 
+  it('has a control in Raft: a plain restart is safe, within bounds that show the harm of a lost entry', () => {
+    const { model, question } = lossPlan(subject('raft'), subject('raft').model.lossTrials.length - 1);
+    expect(explore(model, question).type).toBe('never');
+    const bounds = { ...question.bounds, forgets: { what: 'entry' } };
+    expect(explore(model, { ...question, bounds }).type).toBe('found');
+  });
+
   it('needs the messages that a model calls spent, or the lost ballot would get a false “never”', () => {
     const { model, question } = planFor('paxos', 'proposer', 'ballot');
     expect(model.isSpent).toBeDefined();

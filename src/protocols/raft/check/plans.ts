@@ -98,7 +98,7 @@ export const lossTrials: readonly Plan<Raft>[] = [
   { isSettled: true, bounds: { ...forgetting('server', 'entry'), detours: 0 } },
   // Without the goal, the shortest run loses only the empty entry of a leader.
   { isSettled: true, goal: 'lost-write', bounds: { ...forgetting('server', wholeDisk), detours: 1 } },
-  { isSettled: true, bounds: returns },
+  usual,
 ];
 
 export const trials: Readonly<Record<SafetyRule, Plan<Raft>>> = {
