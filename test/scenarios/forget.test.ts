@@ -6,6 +6,7 @@ import { last, toArray } from '../../src/engine/kernel/vector';
 import { commandFor } from '../../src/engine/scenario/command-for';
 import { perform } from '../../src/engine/scenario/play';
 import { readerFor, readLine } from '../../src/engine/scenario/read-command';
+import { receiptOf } from '../../src/engine/story/receipts';
 import { tell } from '../../src/engine/story/telling';
 import { scriptOf } from '../../src/protocols/shared/test/script';
 import { completionsOf } from '../../src/state/player/acts/completion';
@@ -132,4 +133,15 @@ describe('the story tells the loss, the step that went otherwise and the harm', 
 
   it('and does not pretend that an empty disk has lost something', () =>
     tells(paxos, 'forget A1 promise', 'A1 stops, but has nothing to forget. | Its disk has no such value yet.'));
+});
+
+it.each([
+  [raft, 'S1 set x 1; run settled; forget S1 entry; forget S2 entry; forget S3 entry; start all; run 1s', 'lost'],
+  [raft, 'S1 set x 1; run settled; forget S2 entry; start S2; run 1s', 'tookEffect'],
+  [twoPhase, 'run decided; forget P2 record; run 1s', 'lost'],
+  [twoPhase, 'run decided; forget P2 record; start P2; run 1s', 'inconsistent'],
+  [twoPhase, 'run settled; forget C record; start C; run 1s', 'tookEffect'],
+])('the receipt of a confirmed request says whether it has survived: %#', (start, lines, type) => {
+  const { trace, entry } = played(start, lines);
+  expect(receiptOf(trace, entry, 0)).toMatchObject({ heard: 'ok', fate: { type } });
 });

@@ -65,8 +65,8 @@ export function toldLoss<P extends ProtocolTypes>(
   const { act, step } = done;
   const lost = forgottenIn(past).findLast(({ process }) => process === act.process);
   if (act.type === 'forget' && lost?.step !== step) {
-    const says = general('story.act.forget.nothing', { name: nameIn(past, act.process) });
-    return { says, because: general('story.act.forget.nothing.because', {}) };
+    const says = general('story.inVain.act.forget', { name: nameIn(past, act.process) });
+    return { says, because: general('story.inVain.act.forget.because', {}) };
   }
   if (lost === undefined) return null;
   const values = { name: lost.name, what: lost.what, count: lost.count };
@@ -80,6 +80,6 @@ export function toldLoss<P extends ProtocolTypes>(
       each.act.process === act.process,
   );
   if (isOver) return null;
-  const says = general('story.act.forget.start', values);
+  const says = general('story.afterLoss.act.start', values);
   return { says, because, ...(lost.step === step - 1 && { firstStep: lost.step }) };
 }

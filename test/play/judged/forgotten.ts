@@ -65,10 +65,10 @@ const paxos = (...ids) => ids.map((id) => `paxos.story.${id}`);
 const commit = (...ids) => ids.map((id) => `atomic-commit.story.claim.${id}`);
 
 export const forgotten = {
-  'story.act.forget.nothing': (past) =>
+  'story.inVain.act.forget': (past) =>
     lossesIn(past).every(({ step }) => step !== last(past.interventions).step) || 'it has lost something',
   ...judging(
-    ['story.act.forget', 'story.act.forget.start'],
+    ['story.act.forget', 'story.afterLoss.act.start'],
     had(({ what }, values) => what === values.what),
   ),
   'raft.story.because.had.vote': had(

@@ -9,7 +9,7 @@ import { winners } from './winners';
 
 /** The catalogues that have sentences of a story, by the start of their ids. */
 const catalogues = [
-  ['story', 'engine/i18n/en/story.json', /^(act|end)\.|\.(because|reason)$/],
+  ['story', 'engine/i18n/en/story.json', /^(act|end)\.|\.act\.|\.(because|reason)$/],
   ['timeouts', 'engine/i18n/en/timeouts.json', /^(?!chapter|fires|soFar)/],
   ...packages.map(({ name, replaces }) => [
     replaces?.protocol ?? name,

@@ -1,7 +1,6 @@
 // Compares the times that a sentence names with the links, disks, timers and settings of its run.
 import { actorOf, worldAt } from '../../../src/engine/kernel/run';
 import { toArray } from '../../../src/engine/kernel/vector';
-import { lastPosition } from '../../../src/protocols/raft/model/log';
 import { idOf, judging } from './told-sentences';
 import { winsIn } from './winners';
 
@@ -107,7 +106,10 @@ function hasTooFewVotesLeft({ self, worlds: [started, ended] }) {
 
 /** The running servers that a candidate reaches, and whose logs are not newer than its own, are no majority. */
 function hasTooOldLog({ self, worlds: [, ended] }) {
-  const endOf = (each) => lastPosition((each.state?.context ?? each.disk).stable.log);
+  const endOf = (each) => {
+    const { base, entries } = (each.state?.context ?? each.disk).stable.log;
+    return { index: base.index + entries.length, term: (toArray(entries).at(-1) ?? base).term };
+  };
   const own = endOf(processOf(ended, self));
   const isNewer = ({ term, index }) => term > own.term || (term === own.term && index > own.index);
   const isReached = ({ id, status }) => status === 'up' && !linkOf(ended, self, id).cut && !linkOf(ended, id, self).cut;

@@ -174,3 +174,5 @@ export const hasVotes = (world: RaftWorld, candidate: RaftWorld['processes'][num
 
 /** Whether a server is a voter in its own list of members. */
 export const hasVote = (world: RaftWorld, id?: ProcessId): boolean => votersIn(world, id).some((voter) => voter === id);
+
+export const hasForgotten = ({ interventions }) => toArray(interventions).some(({ act }) => act.type === 'forget');

@@ -18,7 +18,7 @@ import { futileTruths } from './futile-truths';
 import { wrongMarks } from './marks';
 import { memberTruths } from './member-truths';
 import { newcomerTruths } from './newcomer-truths';
-import { areEnoughUp, isCut } from './observed';
+import { areEnoughUp, hasForgotten, isCut } from './observed';
 import { oneWayTruths } from './one-way-truths';
 import { sessionTruths } from './session-truths';
 import { firstTruths, lastingTruths } from './truths';
@@ -70,7 +70,7 @@ export function toldRun(run: Past<Raft>, earlier: Told | null = null): Told {
 /** Correct servers never show two leaders at once, and never take back a committed entry. */
 function wrongCards({ past, run }: Moment, known: number): readonly string[] {
   const { world } = past.head;
-  if (world.setup.rulesOff.length > 0) return [];
+  if (world.setup.rulesOff.length > 0 || hasForgotten(past)) return [];
   const cards = world.processes.map((server) => story.place(server, world));
   const leaders = cards.filter(({ role }) => role === 'leads').length;
   const final = run.head.world.processes

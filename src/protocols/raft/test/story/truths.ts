@@ -10,6 +10,7 @@ import {
   areTooFew,
   connected,
   contextOf,
+  hasForgotten,
   hasVote,
   hasVotes,
   isCutFrom,
@@ -89,9 +90,8 @@ const hasWrite = ({ log }: Stable, entry: Value, term: Value): boolean =>
 /** What must be true as long as the page says it. */
 export const lastingTruths: Readonly<Record<string, Truth>> = prefixed({
   ...{ 'claim.campaigns': campaigns, 'claim.again': campaigns, 'claim.rivals': campaigns },
-  'claim.votes': campaigns,
-  'claim.enoughVotes': campaigns,
-  'claim.votesAgain': (moment) => !areOn(moment, 'one-vote-a-term', 'vote-on-disk'),
+  ...{ 'claim.votes': campaigns, 'claim.enoughVotes': campaigns },
+  'claim.votesAgain': (moment) => !areOn(moment, 'one-vote-a-term', 'vote-on-disk') || hasForgotten(moment.past),
   'claim.votesForOlder': (moment) => !areOn(moment, 'newer-log-wins'),
   'claim.removed': (moment, values) =>
     campaigns(moment, values) &&
