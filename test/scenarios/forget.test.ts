@@ -106,6 +106,12 @@ describe('the story tells the loss, the step that went otherwise and the harm', 
       'x = 1 was committed, but S3 leads without it. | S2 had forgotten an entry. That is why the log must be on disk.',
     ));
 
+  it('but not of a vote for a candidate that has forgotten the entry only after its request', () => {
+    const lines =
+      'forget S1 entry; start S1; timer S2 electionTimeout in 0ms; run until S2 sends RequestVote; forget S2 entry; run 30ms';
+    expect(played(raft, lines).said.join()).not.toContain('would have refused');
+  });
+
   it('of a forgotten promise', () =>
     tells(
       'protocol: paxos\nproposers: 2\nconfig: {timeout: 10000}\n---\nrun 1ms; cut P1 A3; cut P2 A1',

@@ -1,12 +1,14 @@
 import type { Past } from '../../../../engine/contract/story';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import type { Violation } from '../../../../engine/kernel/protocol';
+import { actorOf, arrivalIn } from '../../../../engine/kernel/run';
 import type { Sentence } from '../../../../engine/kernel/sentence';
+import { slice } from '../../../../engine/kernel/vector';
 import { nameIn, processOf } from '../../../../engine/kernel/world';
 import { type Forgotten, forgottenIn } from '../../../shared/forgotten';
 import { unusual } from '../../../shared/key-sentences';
 import { about } from '../../../shared/story';
-import { agreeAt, isUpToDate, lastIndex, lastPosition } from '../../model/log';
+import { agreeAt, isUpToDate, lastIndex, lastPosition, type Position } from '../../model/log';
 import type { Raft } from '../../model/state';
 import { type Server, stableOf } from '../cluster';
 import type { Event } from './event';
@@ -46,13 +48,22 @@ function stillMissing({ past, step, world, actor }: Event): Lost | undefined {
   );
 }
 
+/** The end of its log that a candidate has named to the actor. It can have forgotten entries itself since then. */
+function offeredEnd({ past, step, actor }: Event, since: number, candidate: ProcessId, term: number): Position | null {
+  for (const each of slice(past.steps, since, step.index + 1)) {
+    const arrival = actorOf(each) === actor ? arrivalIn(each) : null;
+    if (arrival?.from === candidate && arrival.message.type === 'RequestVote' && arrival.message.term === term)
+      return arrival.message.last;
+  }
+  return null;
+}
+
 /** A vote that the voter would have refused with its whole log. */
 export function toldBlindVote(event: Event, candidate: ProcessId, term: number): Claim | null {
   const { world, actor } = event;
   const lost = stillMissing(event);
-  const theirs = stableOf(processOf(world, candidate) as Server);
-  if (lost === undefined || theirs.term !== term) return null;
-  if (isUpToDate(lastPosition(theirs.log), lastPosition(lost.before.log))) return null;
+  const theirs = lost && offeredEnd(event, lost.step, candidate, term);
+  if (!lost || !theirs || isUpToDate(theirs, lastPosition(lost.before.log))) return null;
   const values = { voter: lost.name, name: nameIn(world, candidate), term };
   const because = unusual(say('because.blindVote', { count: lost.count, name: values.name }));
   return claimOf('votesIn', actor, values, { because, about: about(actor, candidate), isKey: true });
