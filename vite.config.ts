@@ -36,7 +36,7 @@ const together = Object.entries({
     /\/(?:visit\/index|page-bars|offline\/start|load-run|use-(?:when-)?loaded|use-heading|screen-title|picture-room|base-32|save-file)\.tsx?$/,
   'course-page': /\/(?:course-page|lecture-phrases|browser-wire|class\/(?:model\/)?(?:messages|line|pieces))\.tsx?$/,
   strip: /\/strip-picture\.tsx$/,
-  course: /\/(?:app\/course-frame|around\/contents)\.tsx$/,
+  course: /\/(?:app\/course-frame|around\/links|storage-notes|reading-on)\.tsx?$/,
   'stage-parts':
     /\/(?:presenter-(?:frame|bar)|printed-stage|logs\/log-table|partition-dialog|offer-scissors|study-player|own-acts|use-print|use-deselect|load-inside)\.tsx?$/,
   lesson: /\/(?:shipped-lesson|talk-frame|perform-lesson)\.tsx?$/,

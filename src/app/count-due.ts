@@ -1,6 +1,7 @@
 import outline from 'virtual:built/outline';
 import * as v from 'valibot';
-import { dueOf, progressSchema } from '../features/practice/model/progress';
+import { progressSchema } from '../features/practice/model/progress';
+import { dueOf } from '../features/practice/model/schedule';
 
 /** How many questions and flash cards are due, by the stored progress. */
 export function countDue(stored: string): number {

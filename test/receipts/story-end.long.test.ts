@@ -56,7 +56,7 @@ describe('the story of a fault', () => {
       'S1 set x 1; run 4ms; crash S1; run leaderElected; crash leader',
       /^Only one of three servers is up\. \| “set x 1”/,
     ],
-    [raft, 'isolate S1; S1 set x 1; run 1s', /^S. leads.* \| “set x 1” still waits, but it cannot commit\.$/],
+    [raft, 'isolate S1; S1 set x 1; run 1s', /^S. leads.* \| “set x 1” still waits, but it cannot commit\. S. won/],
     [raft, 'isolate S1; S1 set x 1; run 1s; crash S1', /^S. leads.* \| “set x 1” got no answer, and it was dropped\.$/],
     [raft, 'isolate S1; S1 set x 1; run 1s; heal', /^S. leads term \d\. \| S1 drops an entry/],
     [raft, 'isolate S2', /^S1 leads\. S2 reaches no majority\./],

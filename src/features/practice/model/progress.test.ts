@@ -2,19 +2,17 @@ import { describe, expect, it } from 'vitest';
 import {
   type Attempt,
   day,
-  firstReview,
   isMissed,
   joined,
   noProgress,
   type Progress,
   progressSchema,
-  roundOf,
-  standingOf,
   withAttempt,
   withReading,
 } from './progress';
 import { readData } from './read-json';
 import { itemFor, type Round, triesIn, withRepeat } from './round';
+import { firstReview, roundOf, standingOf } from './schedule';
 
 const start = 20_000 * day;
 const attempt = (question: string, days: number, isRight = true, said = 4): Attempt => ({

@@ -1,7 +1,8 @@
 import { listedIn } from '../../../engine/lessons/contents';
 import { type Calendar, inTopics, openToday, planOf } from '../model/plan';
-import { dueOf, roundLength, roundOf } from '../model/progress';
+import { roundLength } from '../model/progress';
 import { questionOf } from '../model/round';
+import { dueOf, roundOf } from '../model/schedule';
 import { frequentOf, idsOf, inStudyOrder, type Subject, type Syllabus, subjectsOf } from '../model/subjects';
 import { practice, type StudyState } from './study-store';
 import type { Study } from './use-study';

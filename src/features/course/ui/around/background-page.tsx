@@ -8,7 +8,7 @@ import { Button } from '../../../../ui/controls';
 import { watch } from '../../../practice/ui/study-actions';
 import { useSay } from '../../../practice/ui/use-study';
 import { useCourse, useStudyFiles } from '../use-course';
-import { Contents } from './contents';
+import { Contents } from './late-contents';
 import { LinkList } from './link-list';
 import { Sheet } from './links';
 

@@ -10,8 +10,8 @@ import { frequentOf, keyPointsIn, type Subject, subjectsOf, subjectsOfLesson } f
 import { calendarAt } from '../../../practice/ui/next-round';
 import { useCourse, useProgress, useStudyFiles } from '../use-course';
 import { Answer } from './answer';
-import { Contents } from './contents';
 import { FrequentAnswers } from './frequent-answers';
+import { Contents } from './late-contents';
 import { PlaceLink, Sheet, useNamed } from './links';
 import { useKeptScroll } from './use-kept-scroll';
 

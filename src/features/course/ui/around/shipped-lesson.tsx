@@ -8,7 +8,7 @@ import { useHeading } from '../../../../ui/screen/use-heading';
 import { withStopRead } from '../../model/reading-on';
 import { LessonView } from '../lesson-view';
 import { type OpenedLesson, useCourse, useFollow } from '../use-course';
-import { Contents } from './contents';
+import { Contents } from './late-contents';
 import { LessonEnd } from './lesson-end';
 import { PlaceLink, useNamed, WayBack } from './links';
 
