@@ -53,7 +53,9 @@ describe('the election after a point', () => {
       'After a timeout, the election of a new leader begins.',
       'S4 leads. Uncommitted write 1.1 is lost.',
     ]);
-    expect(textsOf((await timedPoint(player, 'one-follower')).keys)).toContainEqual(expect.stringMatching(/newest log/));
+    expect(textsOf((await timedPoint(player, 'one-follower')).keys)).toContainEqual(
+      expect.stringMatching(/newest log/),
+    );
     player.setState({ isTalk: true });
     expect(playedRun(player.getState())).toBe(toldRun(player.getState()));
   });
