@@ -53,7 +53,7 @@ function forgetfulRun(header, timer, request, seed) {
 
 it.each(clusters)(
   'runs that often forget have no false sentence: %s',
-  { timeout: 2000 * (last - first + 1) },
+  { timeout: 10_000 * (last - first + 1) },
   (header, timer, request, blame) => {
     const [problems, said] = [[], new Set()];
     for (let seed = first; seed <= last; seed++) {

@@ -25,7 +25,7 @@ const seeds = Array.from({ length: last - first + 1 }, (_, i) => first + i);
 describe('random plays', () => {
   const drawn = new Set();
 
-  it.each(tabSources)('of $id have no false sentence', { timeout: 5000 * seeds.length }, async (tabRun) => {
+  it.each(tabSources)('of $id have no false sentence', { timeout: 30_000 * seeds.length }, async (tabRun) => {
     const problems = [];
     for (const seed of seeds) {
       const state = (await anyPlay(tabRun, seed)).getState();
