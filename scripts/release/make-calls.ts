@@ -60,7 +60,7 @@ const failover = [
   ],
 ].map((lines) => lines.map((line) => `raft2026/01/01 ${line}\n`).join(''));
 
-/** A log with a warning that no diagnosis explains. It gives every field of `unexplained` a value. */
+/** A log with a failed connection. It gives every field of `unexplained` a value. */
 const unreachable = ['10:00:00', '10:00:05']
   .map((time) =>
     JSON.stringify({

@@ -47,6 +47,11 @@ const logs: Readonly<Record<string, readonly string[]>> = {
   'no-route-etcd.log': [
     '2026-01-01 10:00:00.000000 W | rafthttp: health check for peer b2b2b2b2 could not connect: dial tcp 192.0.2.2:2380: connect: no route to host',
   ],
+  'connections-etcd.log': [
+    'b2b2b2b2 could not connect: dial tcp 192.0.2.2:2380: connect: connection refused',
+    'c3c3c3c3 could not connect: dial tcp 192.0.2.3:2380: i/o timeout',
+    'd4d4d4d4 could not connect: x509: certificate signed by unknown authority',
+  ].map((text) => `2026-01-01 10:00:00.000000 W | rafthttp: health check for peer ${text}`),
   'admin-port.log': [
     logged('ERROR', 'Unable to start AdminServer, exiting abnormally'),
     'Caused by: java.net.BindException: Address already in use',

@@ -19,7 +19,6 @@ describe('a line that no diagnosis explains', () => {
     ['cannot-load.log', 'fatal', 1, 'Unable to load database on disk'],
     ['quorum-port.log', 'error', 8, '127.0.0.1:27933'],
     ['wiped-member.log', 'fatal', 1, 'tocommit(9) is out of range'],
-    ['peers-unreachable.log', 'warning', 2, '3b9f'],
   ])('comes before the history of %s', async (file, level, count, words) => {
     expect((await groupsIn(single[file]))[0]).toMatchObject({ level, count });
     for (const language of ['en', 'zh-CN']) {

@@ -1,5 +1,6 @@
 import { type Alarm, type AlarmRules, anyOf, failedExit, type Level, type Series } from '../model/alarm-rules';
 import { logLimits } from '../model/limits';
+import { failedConnection } from './connections';
 import type { Line, Lines } from './lines';
 
 /** By the first letter of a level: critical, fatal, panic, error and warning. */
@@ -40,7 +41,17 @@ function read(record: string): Alarm | null {
     /(?:"(?:remote-peer-id(?:-from)?|remote-member-id|peer-id)": ?"|(?:(?:for|with|against) peer|(?:of|find) member|to (?:dial|read|write)|message to) )([\da-f]{8,16})\b/.exec(
       record,
     )?.[1] ?? null;
-  return { level, message: message.slice(0, logLimits.quote).trim(), cause, peer };
+  const address = peer === null ? addressIn(message, record) : undefined;
+  return { level, message: message.slice(0, logLimits.quote).trim(), cause, peer, ...(address && { address }) };
+}
+
+/** The other end of a connection whose line has no id. A caller has another port each time. */
+function addressIn(message: string, record: string): string | undefined {
+  if (message.startsWith('rejected connection'))
+    return /(?:connection from |"remote-addr": ?)\\?"\[?([\w.:%-]{1,253}?)\]?:\d+\\?"/.exec(record)?.[1];
+  return message.includes('cluster response')
+    ? /(?:response from |"address": ?")\w+:\/\/([\w.:[\]-]{0,260}[\w\]])/.exec(record)?.[1]
+    : undefined;
 }
 
 function partsOf(record: string): { readonly level: Level | undefined; readonly message: string } | null {
@@ -121,6 +132,7 @@ export const alarms: AlarmRules<Line> = {
   harmless,
   transient,
   hasPassed,
+  failedConnection,
   explained: {
     'unresolved-name': anyOf(lookupAtStart, lookupAtDial),
     'no-route': noRoute,

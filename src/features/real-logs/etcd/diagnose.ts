@@ -3,6 +3,7 @@ import { type Account, type Finding, known } from '../model/account';
 import { type Series, wordingOf } from '../model/alarm-rules';
 import { linesOf } from '../model/log';
 import { lookupAtDial, lookupAtStart, noRoute } from './alarms';
+import { connectionFindings } from './connections';
 import type { Lines } from './lines';
 import { membersOf } from './members';
 import { say } from './say';
@@ -21,6 +22,7 @@ export function diagnose(open: readonly Series[], _: Account, log: Lines): reado
     ...forEachPeer('unresolved-name', 'start', atStart, log),
     ...forEachPeer('unresolved-name', 'peer', unresolved, log),
     ...forEachPeer('no-route', 'peer', unrouted, log),
+    ...connectionFindings(open, log),
   ];
 }
 

@@ -69,6 +69,9 @@ export interface Finding extends Said {
     | 'unresolved-name'
     | 'wrong-address'
     | 'no-route'
+    | 'connection-refused'
+    | 'connection-timeout'
+    | 'bad-certificate'
     | 'admin-port'
     | 'client-ahead'
     | 'no-call-back'
@@ -86,6 +89,8 @@ export interface Finding extends Said {
   readonly lesson: string;
   /** The id of a shipped run that shows it. */
   readonly run?: string;
+  /** For a failed connection: the alarms that it explains, each by the number of its first line. */
+  readonly explains?: readonly number[];
 }
 
 /** Whether a finding can be the reason why others fail to reach its server. */

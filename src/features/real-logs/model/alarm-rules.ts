@@ -15,10 +15,12 @@ export interface Alarm {
   readonly cause: string | null;
   /** The id of the other server that it is about. */
   readonly peer: string | null;
+  /** The other end of a connection, if the line has no id for it. */
+  readonly address?: string;
 }
 
 /** The alarms of one writer that differ only in numbers, addresses and paths. It has the text of the first. */
-export interface Series extends Alarm {
+export interface Series extends Omit<Alarm, 'address'> {
   readonly shape: string;
   /** The id of the writer, if the log says it. */
   readonly by: string | null;
@@ -30,6 +32,8 @@ export interface Series extends Alarm {
   readonly count: number;
   /** It has repeated more often and for longer than a restart or an election explains. */
   readonly isPersistent: boolean;
+  /** `quotes` has the first line of each. */
+  readonly addresses: readonly string[];
   readonly quotes: readonly Quote[];
 }
 
@@ -47,6 +51,8 @@ export interface AlarmRules<F extends Fact = Fact> {
   /** These are normal while a server is away or the leader changes, so they count only if they have not passed. */
   readonly transient: RegExp;
   hasPassed(series: Series, log: Log<F>): boolean;
+  /** The errors of a connection that get a diagnosis for each peer. */
+  readonly failedConnection?: RegExp;
   /** What each diagnosis explains. */
   readonly explained: Partial<Record<Finding['kind'], RegExp>>;
 }

@@ -1,5 +1,5 @@
 import { groupBy } from '../../../engine/kernel/group-by';
-import { type Account, explainsAbsence } from './account';
+import { type Account, explainsAbsence, type Finding } from './account';
 import { type AlarmRules, failedExit, type Series, wordingOf } from './alarm-rules';
 import type { Log } from './log';
 import type { Fact, Quote } from './system';
@@ -22,7 +22,11 @@ export function unexplained(
   const reasons = all.filter((each) => each.level === 'fatal' && !isExit(each));
   const told = placesTold(account, log);
   const isTold = ({ quotes }: Series): boolean => quotes.some((quote) => told.has(placeOf(quote)));
-  const [isAbsent, diagnosed] = [absenceIn(account), new Set(account.findings.map(({ kind }) => kind))];
+  const [hasStopped, diagnosed] = [stopsIn(account), new Set(account.findings.map(({ kind }) => kind))];
+  const isConnection = (each: Series): boolean => rules.failedConnection?.test(wordingOf(each)) === true;
+  // Closed connections do not show whether the host of a peer still answers. Dials that go on failing do.
+  const isAbsent = (each: Series): boolean =>
+    hasDiagnosedPeer(each, account.findings) || (hasStopped(each) && !(isConnection(each) && each.count > 1));
   const open = withoutCopies(all).filter((each) => {
     const wording = wordingOf(each);
     if (isExit(each)) return !reasons.some((reason) => isNear(reason, each));
@@ -40,8 +44,24 @@ export function unexplained(
     )
     .flat();
   // In a few pasted lines, a single warning can be all there is to say.
-  return weighty.length + account.findings.length + account.reigns.length > 0 ? weighty : open;
+  if (weighty.length + account.findings.length + account.reigns.length === 0) return open;
+  // An excerpt that repeats the failure of one peer can have a single line about the next.
+  const peers = new Set(weighty.filter(isConnection).map(({ peer }) => peer));
+  const isOtherPeer = (each: Series): boolean =>
+    peers.size > 0 && each.peer !== null && !peers.has(each.peer) && isConnection(each) && !weighty.includes(each);
+  return [...weighty, ...open.filter(isOtherPeer)];
 }
+
+/** Whether the finding of a failed connection explains an alarm, or says why its peer is away. */
+export function explainedBy(findings: readonly Finding[], rules: AlarmRules): (series: Series) => boolean {
+  const lines = new Set(findings.flatMap(({ explains = [] }) => explains));
+  return (each) =>
+    each.quotes.some(({ id }) => lines.has(id)) ||
+    (rules.transient.test(wordingOf(each)) && hasDiagnosedPeer(each, findings));
+}
+
+const hasDiagnosedPeer = ({ peer }: Series, findings: readonly Finding[]): boolean =>
+  peer !== null && findings.some((finding) => finding.id === peer && explainsAbsence(finding));
 
 /** A warning does not repeat if it comes once for each start, or once for each peer at the same instant. */
 function repeats(same: readonly Series[], log: Log<Fact>): boolean {
@@ -77,16 +97,15 @@ function placesTold({ findings, remarks, reigns, moments }: Account, log: Log<Fa
   return new Set(log.events.flatMap(({ quotes }) => quotes.filter(({ id }) => ids.has(id)).map(placeOf)));
 }
 
-/** Whether the report says why the peer of an alarm could not be reached: it has a diagnosis, or it had stopped. */
-function absenceIn({ findings, reigns, moments }: Account): (series: Series) => boolean {
+/** Whether the history says that the peer of an alarm had stopped. */
+function stopsIn({ reigns, moments }: Account): (series: Series) => boolean {
   const changes = [
     ...reigns.flatMap(({ id, ending }) => (ending?.cause === 'closed' ? { id, at: ending.at, role: 'closed' } : [])),
     ...moments.flatMap(({ id, at, change }) => (change?.role ? { id, at, role: change.role } : [])),
   ].sort((a, b) => a.at - b.at);
   return ({ peer, until }) =>
     peer !== null &&
-    (findings.some((finding) => finding.id === peer && explainsAbsence(finding)) ||
-      [-nearMs, 0].some(
-        (shift) => changes.findLast(({ id, at }) => id === peer && at <= (until ?? 0) + shift)?.role === 'closed',
-      ));
+    [-nearMs, 0].some(
+      (shift) => changes.findLast(({ id, at }) => id === peer && at <= (until ?? 0) + shift)?.role === 'closed',
+    );
 }

@@ -3,7 +3,8 @@ import { distinct } from './log';
 import type { Report } from './report';
 
 /** A report as `ensemble logs --format json` prints it. Programs rely on these fields. */
-export function jsonOf({ system, servers, reigns, outages, syncs, findings, alarms, quotes }: Report) {
+export function jsonOf(report: Report) {
+  const { system, servers, reigns, outages, syncs, findings, alarms, connectionAlarms, quotes } = report;
   const places = (lines: readonly number[]): readonly string[] =>
     distinct(lines.flatMap((id) => quotes.get(id) ?? []).map(({ file, line }) => `${file}:${line}`));
   return {
@@ -25,16 +26,19 @@ export function jsonOf({ system, servers, reigns, outages, syncs, findings, alar
     })),
     syncs: syncs.map(({ id, epoch, mode, at, lines }) => ({ id, epoch, mode, at: isoText(at), lines: places(lines) })),
     findings: findings.map(({ kind, id, proof }) => ({ kind, id, lines: places(proof.lines) })),
-    unexplained: alarms.map(({ kind, ids, peers, message, cause, count, at, until, proof }) => ({
-      level: kind,
-      ids,
-      peers,
-      message,
-      cause,
-      count,
-      from: at === null ? null : isoText(at),
-      to: until === null ? null : isoText(until),
-      lines: places(proof.lines),
-    })),
+    unexplained: [...alarms, ...connectionAlarms].map(
+      ({ kind, ids, peers, message, cause, count, at, until, proof }, i) => ({
+        level: kind,
+        ids,
+        peers,
+        message,
+        cause,
+        count,
+        from: at === null ? null : isoText(at),
+        to: until === null ? null : isoText(until),
+        lines: places(proof.lines),
+        diagnosed: i >= alarms.length,
+      }),
+    ),
   };
 }

@@ -20,6 +20,8 @@ export const logLimits = {
   /** Different alarms of one level in memory: in all, and with one prefix in one file. */
   series: 2_000,
   seriesOfSource: 200,
+  /** Addresses that are kept of alarms which differ in nothing else. */
+  addresses: 10,
   /** Groups of alarms in a report. */
   groups: 20,
   /** Steps of a run on the stage. */

@@ -12,7 +12,7 @@ import {
 } from './account';
 import { type AlarmGroup, alarmGroups, withFatalLines } from './alarm-groups';
 import type { Series } from './alarm-rules';
-import { unexplained } from './alarms';
+import { explainedBy, unexplained } from './alarms';
 import { timeOfDay } from './calendar';
 import type { Clock } from './clocks';
 import { withoutGaps } from './gaps';
@@ -23,7 +23,7 @@ import { type Loss, lostLeader } from './loss';
 import { sayerOf, shared, spanText } from './sentences';
 import type { Fact, Quote, System } from './system';
 
-/** Everything that Ensemble says about some logs. Only `quotes` and `alarms` have text of them. `findings` can name a host, and `notes` a file. */
+/** Everything that Ensemble says about some logs. Only `quotes` and the alarms have text of them. `findings` can name a host, and `notes` a file. */
 export interface Report extends History {
   readonly system: string;
   readonly catalogue: string;
@@ -34,6 +34,8 @@ export interface Report extends History {
   readonly findings: readonly Finding[];
   /** What no finding explains. */
   readonly alarms: readonly AlarmGroup[];
+  /** What the findings of failed connections explain. Programs look for these among the unexplained alarms. */
+  readonly connectionAlarms: readonly AlarmGroup[];
   /** The headline if there is no finding, or none that explains why a lost leader stays away. */
   readonly verdict: Said | null;
   readonly remarks: readonly Said[];
@@ -60,11 +62,16 @@ export function reportOf(system: System, log: Log<Fact>, clocks: ReadonlyMap<str
   const open = unexplained(read.series, system.alarms, concluded, log);
   const account = withFatalLines(concluded, open, log);
   const ofAlarms = system.diagnose(open, concluded, log);
-  const diagnosed = { ...concluded, findings: [...concluded.findings, ...ofAlarms] };
-  const groups = alarmGroups(
-    ofAlarms.length === 0 ? open : unexplained(read.series, system.alarms, diagnosed, log),
-    (id) => account.servers.find((server) => server.id === id)?.name ?? system.nameOf(id),
-  );
+  const ofConnections = ofAlarms.filter(({ explains }) => explains !== undefined);
+  const all = [...concluded.findings, ...ofAlarms];
+  const diagnosed = { ...concluded, findings: all.filter((each) => !ofConnections.includes(each)) };
+  const left =
+    ofAlarms.length === ofConnections.length ? open : unexplained(read.series, system.alarms, diagnosed, log);
+  const groupsOf = (series: readonly Series[]): readonly AlarmGroup[] =>
+    alarmGroups(series, (id) => account.servers.find((server) => server.id === id)?.name ?? system.nameOf(id));
+  const isExplained = explainedBy(ofConnections, system.alarms);
+  const groups = groupsOf(left.filter((each) => !isExplained(each)));
+  const connectionAlarms = groupsOf(left.filter(isExplained)).slice(0, logLimits.groups);
   const alarms = groups.slice(0, logLimits.groups);
   const lostAlarms = groups.slice(logLimits.groups).reduce((sum, { count }) => sum + count, read.lostAlarms);
   const servers = account.servers.map((server) => ({
@@ -72,7 +79,7 @@ export function reportOf(system: System, log: Log<Fact>, clocks: ReadonlyMap<str
     hasLog: log.byServer.has(server.id),
     clockMs: clocks.get(server.id)?.offsetMs ?? null,
   }));
-  const inOrder = diagnosed.findings.toSorted((a, b) => a.at - b.at);
+  const inOrder = all.toSorted((a, b) => a.at - b.at);
   const causes = [...groupBy(inOrder, ({ kind, id }) => `${kind} ${id}`).values()].flatMap((same) => same.slice(0, 1));
   // It is a symptom, so it comes after the causes.
   const findings = [...causes, ...noQuorum(account, catalogue)];
@@ -85,7 +92,7 @@ export function reportOf(system: System, log: Log<Fact>, clocks: ReadonlyMap<str
   const loss = lostLeader(account, history);
   const verdict =
     findings.length > 0
-      ? besideFindings(loss, findings)
+      ? besideFindings(loss, findings, groups)
       : besideAlarms(loss ?? gaps[0] ?? verdictOf(account, history, outages), groups);
   const nameless = log.named.length === 0 && read.series.every(({ by }) => by === null) ? [note('nameless', {})] : [];
   const notes = [
@@ -99,6 +106,7 @@ export function reportOf(system: System, log: Log<Fact>, clocks: ReadonlyMap<str
     ...reigns,
     ...findings,
     ...alarms,
+    ...connectionAlarms,
     ...gaps,
     ...remarks,
     ...notes,
@@ -117,6 +125,7 @@ export function reportOf(system: System, log: Log<Fact>, clocks: ReadonlyMap<str
     syncs,
     findings,
     alarms,
+    connectionAlarms,
     verdict,
     remarks,
     notes,
@@ -209,11 +218,22 @@ function verdictOf({ servers, reigns }: Account, { lastStates, moments }: Histor
       };
 }
 
-/** Only a diagnosis that says why the leader stays away replaces its loss as the headline. */
-const besideFindings = (loss: Loss | null, findings: readonly Finding[]): Said | null =>
-  findings.some((finding) => finding.id === loss?.id && finding.kind !== 'silent' && explainsAbsence(finding))
+/** These show that a server is away, but not why. */
+const symptoms: readonly Finding['kind'][] = ['silent', 'connection-refused', 'connection-timeout'];
+
+/** Only a diagnosis that says why the leader stays away replaces its loss as the headline. Failed connections do not hide a fatal line. */
+function besideFindings(loss: Loss | null, findings: readonly Finding[], alarms: readonly AlarmGroup[]): Said | null {
+  if (alarms[0]?.kind === 'fatal' && findings.every(({ explains }) => explains !== undefined))
+    return {
+      kind: 'alarmed',
+      says: shared('verdict.alarmed', { level: 'fatal' }),
+      because: null,
+      proof: alarms[0].proof,
+    };
+  return findings.some((each) => each.id === loss?.id && !symptoms.includes(each.kind) && explainsAbsence(each))
     ? null
     : loss;
+}
 
 /** No all-clear stands beside an alarm. Only a warning that is about no other server leaves the elections in order. */
 function besideAlarms(verdict: Said, alarms: readonly AlarmGroup[]): Said {

@@ -59,7 +59,7 @@ export function writerOf(store: AlarmStore, system: System, file: string, wanted
 }
 
 export function addAlarm(store: AlarmStore, { writer, alarm, by, at, hasStamp, quote, causeQuote }: Sighting): void {
-  const { level, message, cause, peer } = alarm;
+  const { level, message, cause, peer, address } = alarm;
   // Go prints the message of a panic again when the process ends.
   const isEcho = message === `panic: ${writer.lastMessage}`;
   writer.lastMessage = copyOf(message);
@@ -67,7 +67,10 @@ export function addAlarm(store: AlarmStore, { writer, alarm, by, at, hasStamp, q
   const shape = `${level} ${shapeOf(message)} ${shapeOf(cause ?? '')}`;
   const key = `${by} ${peer} ${shape}`;
   const earlier = writer.series.get(key);
-  if (earlier !== undefined) return repeat(earlier, at);
+  if (earlier !== undefined) {
+    if (address !== undefined) addAddress(earlier, address, quote);
+    return repeat(earlier, at);
+  }
   if (store.sizes[level] >= logLimits.series || writer.sizes[level] >= logLimits.seriesOfSource) {
     writer.lost++;
     return;
@@ -86,6 +89,7 @@ export function addAlarm(store: AlarmStore, { writer, alarm, by, at, hasStamp, q
     hasStamp,
     count: 1,
     isPersistent: false,
+    addresses: address === undefined ? [] : [copyOf(address)],
     quotes: causeQuote ? [quote, causeQuote] : [quote],
     streak: { from: at ?? 0, count: 1 },
   });
@@ -98,6 +102,12 @@ const shapeOf = (text: string): string =>
     .filter((word) => !/[\d/_]/.test(word))
     .join(' ')
     .slice(0, 200);
+
+function addAddress(series: OpenSeries, address: string, quote: Quote): void {
+  if (series.addresses.length >= logLimits.addresses || series.addresses.includes(address)) return;
+  series.addresses = [...series.addresses, copyOf(address)];
+  series.quotes = [...series.quotes, quote];
+}
 
 const persistent = { count: 10, ms: 15_000 } as const;
 
