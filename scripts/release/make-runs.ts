@@ -133,6 +133,13 @@ export function makeNetworkFiles(folder: string): readonly Samples['opened-files
   return exportsOf('network', withActs(clusterWithPreset(tabRun, known.entries, 'slow-disks', 0.1)).getState(), folder);
 }
 
+/** A trace, events and a scenario with `noOp: off`. */
+export function makeNoOpFiles(folder: string): readonly Samples['opened-files'][] {
+  const scenario = known.scenarios.find(({ id }) => id === 'raft-no-empty-entry');
+  assert(scenario !== undefined, 'a released scenario stays');
+  return exportsOf('no-op', withActs(scenario).getState(), folder);
+}
+
 function exportsOf(name: string, state: Player, folder: string): readonly Samples['opened-files'][] {
   const options = { title: state.title, words: createTranslator('en') };
   const shows = { runs: showsOf(state).runs.slice(0, 1) };

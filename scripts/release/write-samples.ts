@@ -36,6 +36,7 @@ import {
   makeLossesFiles,
   makeLossesLink,
   makeNetworkFiles,
+  makeNoOpFiles,
   makeScenarioLinks,
 } from './make-runs';
 import { makeSavedPages } from './make-saved-pages';
@@ -63,6 +64,7 @@ export async function writeSamples(folder: string, commit: string): Promise<void
     ...makeFiles(chosen, folder),
     ...(await makeLateClientsFiles(folder)),
     ...makeNetworkFiles(folder),
+    ...makeNoOpFiles(folder),
     ...makeLossesFiles(folder),
   ];
   write('opened-files', files);

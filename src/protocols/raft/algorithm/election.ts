@@ -242,9 +242,15 @@ const takingOffice: RaftHandler = {
       rules: ['majority-voted'],
       uses: ['nextIndex', 'matchIndex'],
       source: cite('State'),
-      ran: (step) => ({ value: `${lastIndex(now(step).stable.log)}, 0` }),
+      ran: (step) => ({ value: `${lastIndex(was(step).stable.log) + 1}, 0` }),
     },
-    { id: 'lead.noOp', uses: ['log'], source: dissertation('6.4'), ran: lastEntry },
+    {
+      id: 'lead.noOp',
+      uses: ['log'],
+      source: dissertation('6.4'),
+      isOff: ({ config }) => config.noOp === false,
+      ran: lastEntry,
+    },
     { id: 'send.all', source: cite('Leaders', 1), ran: (step) => sends(step, 'AppendEntries') },
   ],
 };

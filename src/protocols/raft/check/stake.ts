@@ -5,7 +5,9 @@ import { isRunning } from '../../../engine/kernel/world';
 import { stakeFaults } from '../../shared/stake-faults';
 import { isWrite } from '../model/commands';
 import { lastPosition, type Position, termAt } from '../model/log';
-import type { Raft, RaftContext } from '../model/state';
+import type { Raft, RaftContext, RaftRequest } from '../model/state';
+
+const nextWrite: RaftRequest = { type: 'set', key: 'next', value: '1' };
 
 /** Whether the last write that a leader has appended is kept or lost. */
 export function stake(trace: Trace<Raft>): Stake<Raft> | null {
@@ -14,6 +16,8 @@ export function stake(trace: Trace<Raft>): Stake<Raft> | null {
   return {
     bounds: stakeFaults({ terms: 1, heartbeats: 0 }),
     request: entry.request,
+    // Without the empty entry, a new leader decides nothing until a client writes.
+    ...(trace.setup.config.noOp === false && { requests: [{ to: null, request: nextWrite }] }),
     hasBegun: ({ processes }) =>
       processes.filter(isRunning).some(({ state }) => termAt(state.context.stable.log, entry.index) === entry.term),
     knownIn: ({ processes }) =>

@@ -16,6 +16,7 @@ import { grantsVote, winsElection } from '../model/written';
 import { contextOf, isOpen, leaderOf, membersOf, stableOf, stateOf, wouldVote } from './cluster';
 import { entryName } from './story/entry-name';
 import { copyFirst } from './story/newcomer-claims';
+import { whyEntryWaits, whyReadWaits } from './story/next-write';
 import { areEnough, areLinked, committedIn, isUp, overviewOf, reachesMajority } from './story/overview';
 import { amongVoters, findingOf } from './story/say';
 import { rulingOf } from './story/session-claims';
@@ -196,7 +197,8 @@ function whyNotCommitted(world: World<Raft>, process: ProcessId, index: number):
   const copies = tallies(world).filter(({ slot }) => slot !== null);
   const isOld = own !== null && own < term && holds(world.setup.rulesOff, 'commits-own-term');
   const claim = finding(isOld ? 'rule.commits-own-term' : 'answer.tooFewCopies', {}, false);
-  const terms = isOld ? [finding('story.because.oldEntry', { term: own, now: term })] : [];
+  const reason = whyEntryWaits(world, leader.id) === null ? 'oldEntry' : 'noOp.oldEntry';
+  const terms = isOld ? [finding(`story.because.${reason}`, { term: own, now: term })] : [];
   // The leader counts only for the first entry that is not committed.
   const before = copies.flatMap(({ slot, of }) =>
     (slot ?? index) + 1 < index && !isOld ? [finding('answer.waitsBehind', of.values)] : [],
@@ -211,6 +213,8 @@ function whyNoAnswer(world: World<Raft>, request: ClientRequest<Raft>): readonly
   if (server === undefined || context === null) return [finding('answer.targetDown')];
   const name = nameIn(world, server.id);
   const { leader } = overviewOf(world);
+  if (context.reads.some((read) => read.request === id) && whyReadWaits(world, context.leader) !== null)
+    return [finding('answer.readWaits', {}, false), finding('story.because.mustWait.own-commit')];
   if (context.role.type !== 'leader')
     return [
       finding('answer.notTheLeader', { name }, false),

@@ -23,6 +23,7 @@ export const searchHints: SearchHints = {
     'run:raft-leader-completeness': 'leader completeness, safety, 安全性',
     'run:raft-log-repair': 'AppendEntries, nextIndex, prevLogIndex, log matching',
     'run:raft-new-server': 'membership change, learner, single-server change, 单步变更',
+    'run:raft-no-empty-entry': 'commitIndex does not advance after an election, stuck',
     'run:raft-pre-vote': 'election storm, disruptive server, flapping, 选举风暴',
     'run:raft-remove-server': 'membership change',
     'run:raft-replication': 'commitIndex, matchIndex',

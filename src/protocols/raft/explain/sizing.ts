@@ -18,7 +18,7 @@ export const sizing: Sizing<Raft> = {
     needs: { lease: 'checkQuorum' },
     valueIn: ({ config }) => config.reads,
   },
-  resized: ({ config }) => ({ config: pickFields(config, ['reads', 'backOff']) }),
+  resized: ({ config }) => ({ config: pickFields(config, ['reads', 'backOff', 'noOp']) }),
   firstActs: () => ['leader set x 1'],
   times,
 };

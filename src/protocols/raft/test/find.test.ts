@@ -19,6 +19,10 @@ const exceptions = {
 
 const questions = [
   ['lastLogTerm', 'raft-voting'],
+  ['my Raft has no no-op and the old entry is never committed', 'raft-no-empty-entry'],
+  ['Raft commitIndex does not advance after a new leader is elected', 'raft-no-empty-entry'],
+  ['why is the entry only committed after the next write', 'raft-no-empty-entry'],
+  ['Raft 不写空日志 旧日志不提交', 'raft-no-empty-entry'],
   ['选举限制', 'raft-voting'],
   ['election restriction', 'raft-voting'],
   ['Raft 怎么比较日志新旧', 'raft-voting'],

@@ -5,12 +5,23 @@ import type { Trace } from '../../../../engine/kernel/trace';
 import { at, slice } from '../../../../engine/kernel/vector';
 import { positionOf, processOf, type World } from '../../../../engine/kernel/world';
 import { upcoming } from '../../../shared/upcoming';
+import { knowsCommits } from '../../model/confirmation';
 import { mayCampaign } from '../../model/election';
-import { lastIndex } from '../../model/log';
+import { peerOf } from '../../model/lead';
+import { agreeAt, lastIndex } from '../../model/log';
 import { everyone } from '../../model/members';
 import type { RaftMessage } from '../../model/messages';
-import type { Raft } from '../../model/state';
-import { committedIndex, contextOf, leaderOf, leaders, newcomersOf, type Server, stateOf } from '../cluster';
+import type { Raft, RaftContext } from '../../model/state';
+import {
+  committedIndex,
+  contextOf,
+  lacksOwnEntry,
+  leaderOf,
+  leaders,
+  newcomersOf,
+  type Server,
+  stateOf,
+} from '../cluster';
 import { areLinked, canAnyWin, isUp, overviewOf, reachesMajority } from '../story/overview';
 import { tokens } from '../story/tokens';
 import { expectationForms, readExpectation } from './expectations';
@@ -41,7 +52,8 @@ function isSettled(trace: Trace<Raft>): boolean {
   const leader = leaders(world).find((id) => hasMajority(id) && termIn(world, id) === newest?.context.stable.term);
   if (leader === undefined) return !canAnyWin(world) && !isStillLed(world) && isTold(trace);
   if (world.processes.some((server) => isNewlyAlone(world, server, termIn(world, leader) ?? 0))) return false;
-  const { role } = contextOf(processOf(world, leader)) ?? {};
+  const own = contextOf(processOf(world, leader));
+  const role = own?.role;
   // It refuses its clients until the handover has succeeded, or until it gives up.
   if (role?.type === 'leader' && role.heir !== null) return false;
   // A leader still copies the log to a new voter, or waits for its answer.
@@ -52,9 +64,20 @@ function isSettled(trace: Trace<Raft>): boolean {
     if (context === null) return true;
     // The leader steps down as soon as it sees the newer term.
     if (context.stable.term > (termIn(world, leader) ?? 0)) return false;
+    if (own !== null && lacksOwnEntry(own)) return awaitsOnlyWrite(context, own);
     // The next heartbeat or another attempt will answer a read.
     return context.commitIndex === last && lastIndex(context.stable.log) === last && context.reads.length === 0;
   });
+}
+
+/** Until a leader has an entry of its term, it commits nothing and answers no read, and a follower keeps any longer log. */
+function awaitsOnlyWrite({ self, leader, stable, commitIndex, reads }: RaftContext, own: RaftContext): boolean {
+  if (reads.length > 0 && knowsCommits(own)) return false;
+  if (self === own.self) return true;
+  const last = lastIndex(own.stable.log);
+  const { match, isProbed } = peerOf(own, self);
+  const hasLog = last <= stable.log.base.index || agreeAt(stable.log, own.stable.log, last);
+  return leader === own.self && hasLog && !isProbed && match >= last && commitIndex >= own.commitIndex;
 }
 
 const isQuiet = (world: World<Raft>): boolean =>

@@ -18,7 +18,7 @@ export function writeSetup({ config, processes, start, seed, timing, rulesOff }:
     ...{ servers: members.voters.length, learners: members.learners.length, spares: processes.length - known },
     ...(disks.length === 0 ? {} : { disks: Object.fromEntries(disks) }),
     ...{ start, seed, timing: writeTiming(timing) },
-    config: writeSettings(settings, { ...config, snapshotAfter: config.snapshotAfter ?? 0 }),
+    config: writeSettings(settings, { ...config, snapshotAfter: config.snapshotAfter ?? 0, noOp: config.noOp ?? true }),
     ...writeRules(rulesOff),
   };
 }

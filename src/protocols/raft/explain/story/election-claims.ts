@@ -17,6 +17,7 @@ import { entryOn } from './entry-name';
 import { type Event, unlessOff } from './event';
 import { forgottenVote } from './forgotten';
 import type { Claim } from './kinds';
+import { ifWritten, whyEntryWaits } from './next-write';
 import { areEnough, areLinked, overviewOf, reachesMajority } from './overview';
 import { votedCause } from './refusal-causes';
 import { claimOf, say } from './say';
@@ -222,6 +223,12 @@ export function toldLeader(world: World<Raft>, id: ProcessId): Claim {
     const staysTrue = (later: World<Raft>): boolean => leads(later) && cutOffLeader(later, id) !== undefined;
     return claimOf('leads', id, { name, term }, { ...more, staysTrue, because, terms, isKey: true });
   }
+  const waits = whyEntryWaits(world, id);
+  if (waits !== null) {
+    const staysTrue = (later: World<Raft>): boolean => leads(later) && whyEntryWaits(later, id) !== null;
+    const next = ifWritten(world, id);
+    return claimOf('leads', id, { name, term }, { ...more, staysTrue, because: waits, next, terms, isKey: true });
+  }
   if (hasFirstEntry(world, id))
     return claimOf('firstEntry', id, { name }, { ...more, because: unlessOff(world, 'firstEntry'), terms });
   const because = whyLeads(world, id);
@@ -243,9 +250,9 @@ function whyLeads(world: World<Raft>, id: ProcessId): Sentence {
  * Whether the disk of a leader ends with the entry with which its term began. Then the page explains that entry. After older entries,
  * that is news only until it is committed. Without older entries, it would only distract from a crash.
  */
-export function hasFirstEntry({ processes }: World<Raft>, id: ProcessId | undefined): boolean {
+export function hasFirstEntry({ processes, setup }: World<Raft>, id: ProcessId | undefined): boolean {
   const server = processes.find((each) => each.id === id);
-  if (server === undefined) return false;
+  if (server === undefined || setup.config.noOp === false) return false;
   const { log, term } = server.disk.stable;
   const index = lastIndex(log);
   const isFirst = termAt(log, index) === term && termAt(log, index - 1) !== term;

@@ -52,9 +52,11 @@ export function commitClaim({ past, step, world, actor }: Event, index: number):
   const survival =
     write &&
     unusual(unlessOff(world, 'alsoSurvived', { name, older: entryName(write.command, write.term).entry ?? '' }));
+  const since = Number(before?.facts.entryTerm ?? 0);
+  // Without the empty entry, the first write of a term decides the fate of older ones.
+  const decides = since < entryTerm && (!isWrite(command) || world.setup.config.noOp === false);
+  const lost = decides ? lostWrites({ past, step, world, actor }, log, since) : null;
   if (!isWrite(command)) {
-    const since = Number(before?.facts.entryTerm ?? 0);
-    const lost = since < entryTerm ? lostWrites({ past, step, world, actor }, log, since) : null;
     const isHarm = !isOnDisks && world.setup.rulesOff.length > 0;
     if (lost !== null) return { ...lost, because: survival ?? lost.because };
     if (!(isOlder || isHarm || write)) return ownCommit(world, actor, log, index);
@@ -99,7 +101,10 @@ export function commitClaim({ past, step, world, actor }: Event, index: number):
       });
   return claimOf('committed', null, values, {
     ...more,
-    because: hasSnapshot || isJoint || isOthers ? unusual(because) : (survival ?? far ?? because),
+    because:
+      hasSnapshot || isJoint || isOthers
+        ? unusual(because)
+        : (survival ?? (lost && unusual(lost.says)) ?? far ?? because),
     terms: [...more.terms, say('term.commitIndex')],
     staysTrue: (later) => isSafe(later, index),
   });
@@ -117,7 +122,8 @@ function falseMatch(step: Event['step'], world: World<Raft>, log: Log, index: nu
 
 /** With a rule off, a run can lose even this entry. So the reader must have heard of its commit. */
 function ownCommit(world: World<Raft>, leader: ProcessId, log: Log, index: number): Claim | null {
-  if (world.setup.rulesOff.length === 0 || termAt(log, index - 1) === termAt(log, index)) return null;
+  const { rulesOff, config } = world.setup;
+  if (rulesOff.length === 0 || config.noOp === false || termAt(log, index - 1) === termAt(log, index)) return null;
   return claimOf(
     'ownCommit',
     leader,

@@ -16,7 +16,18 @@ import {
 } from '../../model/log';
 import { isMajority, isVoter, type Members, votersOf } from '../../model/members';
 import type { Raft, RaftContext, Stable } from '../../model/state';
-import { contextOf, isOpen, leaders, livesOf, membersOf, newcomersOf, type Server, stableOf, termOf } from '../cluster';
+import {
+  contextOf,
+  isOpen,
+  leaders,
+  livesOf,
+  membersOf,
+  newcomersOf,
+  type Server,
+  stableOf,
+  stateOf,
+  termOf,
+} from '../cluster';
 
 /** What only an observer of all servers can know. */
 export interface Overview {
@@ -78,13 +89,15 @@ function isLeft(world: World<Raft>, id: ProcessId): boolean {
 }
 
 /**
- * Each leader begins with an entry of its term, so a newer entry proves that a newer leader was elected. But if servers have
+ * Only a leader makes entries, so a newer entry proves that a newer leader was elected. But if servers have
  * lost their disks, a majority can follow the old leader again.
  */
 function isReplaced({ processes }: World<Raft>, id: ProcessId): boolean {
   const own = stableOf(processes.find((each) => each.id === id) as Server);
   const hasSuccessor = processes.some((each) =>
-    livesOf(each).some((then) => lastPosition(stableOf(then).log).term > own.term),
+    livesOf(each).some(
+      (then) => (stateOf(then) === 'leader' ? termOf(then) : lastPosition(stableOf(then).log).term) > own.term,
+    ),
   );
   const followers = processes.filter((each) => contextOf(each)?.leader === id && termOf(each) === own.term);
   return hasSuccessor && !areEnough(membersIn(own.log), idsOf(followers));
@@ -109,6 +122,8 @@ function findCommitted(world: World<Raft>, members: Members, leader: RaftContext
   const logs = processes.filter(({ id }) => isVoter(members, id)).map((server) => stableOf(server).log);
   const log = leader?.stable.log ?? logs.reduce((best, each) => (isNewer(each, best) ? each : best), logs[0] as Log);
   let index = lastIndex(log);
+  // Without the empty entry, no commit follows soon, and the story says that the entry waits.
+  while (setup.config.noOp === false && index > known.index && !mayBeCommitted(world, log, index)) index--;
   while (
     index > known.index &&
     (termAt(log, index) === leader?.stable.term || !isNeeded(world, members, { log, index, now: leader?.stable.term }))
@@ -116,6 +131,11 @@ function findCommitted(world: World<Raft>, members: Members, leader: RaftContext
     index--;
   return index > known.index ? { log, index, sources: [...sources, { log, until: index }] } : known;
 }
+
+/** Whether an entry is older than the run, or a server has once committed that far. It can have lost its disk since. */
+const mayBeCommitted = ({ processes, setup }: World<Raft>, log: Log, index: number): boolean =>
+  setup.processes.some(({ stable }) => agreeAt(stable.log, log, index)) ||
+  processes.flatMap(livesOf).some((then) => (contextOf(then)?.commitIndex ?? 0) >= index);
 
 /** Up to which entry a server has ever known that its log is committed. After a start it does not know that, but it stays true. */
 export function learnedBy(server: Server): number {

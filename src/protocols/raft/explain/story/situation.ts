@@ -19,6 +19,7 @@ import { entryName } from './entry-name';
 import { unlessOff } from './event';
 import { ifErased } from './if-erased';
 import type { Claim } from './kinds';
+import { ifWritten, whyEntryWaits } from './next-write';
 import {
   allDisksWith,
   areEnough,
@@ -250,7 +251,8 @@ export function oldEntry(world: World<Raft>): Claim | null {
   const have = disksWith(world, log, index);
   if (!areEnough(members, have)) return null;
   const isSafe = index < lastIndex(log) && areEnough(members, disksWith(world, log, index + 1));
-  const because = say(isSafe ? 'because.oldEntrySafe' : 'because.oldEntry', { term, now });
+  const waits = whyEntryWaits(world, leader.id) !== null;
+  const because = say(`because.${isSafe ? 'oldEntrySafe' : waits ? 'noOp.oldEntry' : 'oldEntry'}`, { term, now });
   const entry = { position: index, ...entryName(entryAt(log, index)?.command, term) };
   return claimOf(
     'oldEntry',
@@ -260,7 +262,7 @@ export function oldEntry(world: World<Raft>): Claim | null {
       ...(isSafe && { says: say('claim.safe.oldEntry', entry) }),
       ...{ because, about: about(leader.id, ...have), isKey: !isSafe },
       terms: [say('term.block')],
-      next: ifErased(world, leader.id, { index, term }) ?? ifDies(world, leader.id),
+      next: ifErased(world, leader.id, { index, term }) ?? (waits ? ifWritten : ifDies)(world, leader.id),
     },
   );
 }

@@ -10,15 +10,20 @@ import { drawFault, run, tryAct, without } from '../../../shared/test/chaos';
 import { membersIn } from '../../model/log';
 import { type Change, isJoint } from '../../model/members';
 import { raft } from '../../model/protocol';
-import type { Raft, RaftRequest } from '../../model/state';
+import type { Raft, RaftConfig, RaftRequest } from '../../model/state';
 import { setupOf } from '../setup-fixture';
 
 export type RaftTrace = Trace<Raft>;
 
 /** A run with a random cluster, random requests and random faults. */
-export function chaos(seed: number, rulesOff: readonly string[] = [], protocol: Protocol<Raft> = raft): RaftTrace {
+export function chaos(
+  seed: number,
+  rulesOff: readonly string[] = [],
+  protocol: Protocol<Raft> = raft,
+  config: Partial<RaftConfig> = {},
+): RaftTrace {
   const dice = diceOf(seed, 'raft chaos');
-  let trace = begun(dice, seed, rulesOff, protocol);
+  let trace = begun(dice, seed, rulesOff, protocol, config);
   for (let left = dice.number(10, 40); left > 0; left--) trace = disturbed(dice, trace);
   return trace;
 }
@@ -28,6 +33,7 @@ export function begun(
   seed: number,
   rulesOff: readonly string[],
   protocol: Protocol<Raft> = raft,
+  config: Partial<RaftConfig> = {},
 ): RaftTrace {
   const servers = dice.pick([2, 3, 3, 3, 4, 5, 5]);
   const setup = setupOf(
@@ -41,6 +47,7 @@ export function begun(
       snapshotAfter: dice.pick([null, null, 2, 5]),
       catchUp: dice.isLucky(0.7),
       sessions: dice.pick([1, 100, 100]),
+      ...config,
     },
     rulesOff,
   );

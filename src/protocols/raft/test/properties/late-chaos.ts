@@ -6,7 +6,7 @@ import type { Protocol } from '../../../../engine/kernel/protocol';
 import { begin } from '../../../../engine/kernel/run';
 import { run, tryAct, without } from '../../../shared/test/chaos';
 import { leaderOf } from '../../explain/cluster';
-import type { Raft, RaftRequest } from '../../model/state';
+import type { Raft, RaftConfig, RaftRequest } from '../../model/state';
 import { setupOf } from '../setup-fixture';
 import type { RaftTrace } from './chaos';
 
@@ -14,11 +14,11 @@ import type { RaftTrace } from './chaos';
  * A run with late messages, restarts, cuts and transfers, in which every clock is good. So leases must hold. No timer is
  * moved, except that of a server which has lost its leader.
  */
-export function lateChaos(seed: number, protocol: Protocol<Raft>): RaftTrace {
+export function lateChaos(seed: number, protocol: Protocol<Raft>, change: Partial<RaftConfig> = {}): RaftTrace {
   const dice = diceOf(seed, 'raft late');
   const reads = dice.pick(['lease', 'lease', 'read-index'] as const);
   const config = { seed, reads, checkQuorum: reads === 'lease' || dice.isLucky(0.3), preVote: dice.isLucky(0.3) };
-  let trace = run(begin(protocol, setupOf(dice.pick([3, 3, 4, 5]), config)), 1);
+  let trace = run(begin(protocol, setupOf(dice.pick([3, 3, 4, 5]), { ...config, ...change })), 1);
   for (let left = dice.number(6, 14); left > 0; left--) {
     const move = dice.pick([askAgain, askAgain, holdBack, release, release, deposeQuietly, transfer, heal]);
     trace = run(move(dice, trace), dice.pick([0, 3, 10, 30, 100, 300]));

@@ -10,13 +10,13 @@ import { type Told, toldRun } from './told-run';
 const longest = 1200;
 
 /** Many runs with random acts. Most continue an earlier one, so that only their new steps must be told. */
-export function* randomRuns(seed: number, count: number): Generator<Told> {
+export function* randomRuns(seed: number, count: number, config = {}): Generator<Told> {
   const dice = diceOf(seed, 'raft story');
   let known: readonly Told[] = [];
   for (let made = 0; made < count; made++) {
     const earlier = known.length < 4 || dice.isLucky(0.08) ? null : dice.pick(known);
     const rulesOff = dice.isLucky(0.3) ? [dice.pick(safetyRules)] : [];
-    let trace = earlier?.trace ?? withSomeDisks(dice, begun(dice, seed + made, rulesOff));
+    let trace = earlier?.trace ?? withSomeDisks(dice, begun(dice, seed + made, rulesOff, undefined, config));
     // Without repairs, too few servers would be left.
     if (dice.isLucky(0.3)) trace = run(mend(trace), 400);
     if (dice.isLucky(0.15)) trace = run(withOneWayCuts(dice, trace), dice.pick([0, 300, 900]));

@@ -18,6 +18,7 @@ import { futileTruths } from './futile-truths';
 import { wrongMarks } from './marks';
 import { memberTruths } from './member-truths';
 import { newcomerTruths } from './newcomer-truths';
+import { noOpTruths } from './no-op-truths';
 import { areEnoughUp, hasForgotten, isCut } from './observed';
 import { oneWayTruths } from './one-way-truths';
 import { sessionTruths } from './session-truths';
@@ -182,6 +183,7 @@ export function falseAt(moment: Moment, { says, because }: Claim, isFirst: boole
         futileTruths[id] ??
         sessionTruths[id] ??
         memberTruths[id] ??
+        noOpTruths[id] ??
         newcomerTruths[id]
       )?.(moment, {
         ...values,

@@ -1,0 +1,38 @@
+import { describe, expect, it } from 'vitest';
+import { ask, explore, subject } from '../../../../test/checker/fixture';
+import { decisionOf, secondCopy } from '../../shared/test/decided';
+import { models } from '../check';
+import { entryAt } from '../model/log';
+import { played } from './played';
+
+const raft = subject('raft');
+
+/** The trial of a rule. Its first leader needs a write before it takes anything else. */
+function planFor(rule) {
+  const trial = raft.model.trials[rule];
+  const write = { type: 'request', process: 1, request: { type: 'set', key: 'y', value: '1' } };
+  const fields = { ...trial.fields, config: { ...trial.fields?.config, noOp: 'off' } };
+  return { ...trial, fields, opening: ['settled', write] };
+}
+
+describe('the checker without the empty entry', () => {
+  it.each([
+    ['reads-after-own-commit', 'is complete'],
+    ['changes-after-own-commit', 'is as long'],
+  ])('finds harm without the rule %s, and none with it in a search that %s', (rule, size) => {
+    const harm = explore(raft.model, ask(raft, planFor(rule), rule));
+    expect(harm.type).toBe('found');
+    const isComplete = size === 'is complete';
+    const { type } = explore(raft.model, ask(raft, planFor(rule)), isComplete ? {} : { states: harm.states });
+    expect(type).not.toBe('found');
+    if (isComplete) expect(type).toBe('never');
+  });
+
+  it('knows that a write can be lost until a majority has it', () => {
+    const trace = played(
+      '---\nprotocol: raft\nservers: 3\nconfig: {noOp: off}\n---\nrun settled\nleader set x 1\nrun settled',
+    );
+    const { step, other } = decisionOf(models, trace);
+    expect([step, other?.outcome]).toEqual([secondCopy(trace, ({ log }) => entryAt(log, 1) !== undefined), 'lost']);
+  });
+});
