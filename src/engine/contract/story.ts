@@ -144,7 +144,7 @@ export interface Claim<Kind extends string = string> {
   /** Why one vote or log beats another, row by row. */
   readonly contest: Contest | null;
   readonly cause?: Cause | undefined;
-  /** Its reason is the cause of a timeout, so no key sentence may hide it. */
+  /** Its reason is the cause of a timeout or of a lasting wait, so no key sentence may hide it. */
   readonly namesCause?: true;
   /** Its reason says how long writes stopped, so the client does not repeat that. */
   readonly namesOutage?: boolean;

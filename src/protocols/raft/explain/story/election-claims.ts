@@ -17,7 +17,7 @@ import { entryOn } from './entry-name';
 import { type Event, unlessOff } from './event';
 import { forgottenVote } from './forgotten';
 import type { Claim } from './kinds';
-import { ifWritten, whyEntryWaits } from './next-write';
+import { untilWrite, whyEntryWaits, whyFateIsOpen } from './next-write';
 import { areEnough, areLinked, overviewOf, reachesMajority } from './overview';
 import { votedCause } from './refusal-causes';
 import { claimOf, say } from './say';
@@ -223,11 +223,16 @@ export function toldLeader(world: World<Raft>, id: ProcessId): Claim {
     const staysTrue = (later: World<Raft>): boolean => leads(later) && cutOffLeader(later, id) !== undefined;
     return claimOf('leads', id, { name, term }, { ...more, staysTrue, because, terms, isKey: true });
   }
-  const waits = whyEntryWaits(world, id);
+  const whyWaits = (now: World<Raft>): Sentence | null => whyFateIsOpen(now, id) ?? whyEntryWaits(now, id);
+  const waits = whyWaits(world);
   if (waits !== null) {
-    const staysTrue = (later: World<Raft>): boolean => leads(later) && whyEntryWaits(later, id) !== null;
-    const next = ifWritten(world, id);
-    return claimOf('leads', id, { name, term }, { ...more, staysTrue, because: waits, next, terms, isKey: true });
+    const staysTrue = (later: World<Raft>): boolean => leads(later) && whyWaits(later) !== null;
+    return claimOf(
+      'leads',
+      id,
+      { name, term },
+      { ...more, staysTrue, ...untilWrite(world, id, waits), terms, isKey: true },
+    );
   }
   if (hasFirstEntry(world, id))
     return claimOf('firstEntry', id, { name }, { ...more, because: unlessOff(world, 'firstEntry'), terms });

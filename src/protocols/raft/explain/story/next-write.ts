@@ -3,12 +3,13 @@ import { isShipped } from '../../../../engine/kernel/code';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import { nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { unusual } from '../../../shared/key-sentences';
-import { entryAt, lastPosition } from '../../model/log';
+import { entryAt, isUpToDate, lastPosition } from '../../model/log';
 import { holds, type SafetyRule } from '../../model/rules';
 import type { Raft, RaftContext } from '../../model/state';
-import { contextOf, lacksOwnEntry } from '../cluster';
+import { contextOf, lacksOwnEntry, stableOf } from '../cluster';
 import { newValue } from './buttons';
 import { entryName } from './entry-name';
+import type { Claim } from './kinds';
 import { canCommit, committedIn, overviewOf } from './overview';
 import { say } from './say';
 
@@ -31,6 +32,29 @@ export function whyEntryWaits(world: World<Raft>, id: ProcessId): StorySentence 
   const isCommitted = index <= committedIn(overviewOf(world), log);
   return unusual(say(isCommitted ? 'because.noOp.unknown' : 'because.noOp.entry', values));
 }
+
+/** Another server has a newer entry than this leader. It could still win and commit that, until the leader commits one of its own. */
+export function whyFateIsOpen(world: World<Raft>, id: ProcessId): StorySentence | null {
+  const own = isShipped(world.setup) ? heldUp(world, id, 'commits-own-term')?.stable : undefined;
+  if (own === undefined || !canCommit(world, id)) return null;
+  const log = world.processes
+    .map((server) => stableOf(server).log)
+    .find((each) => lastPosition(each).term < own.term && !isUpToDate(lastPosition(own.log), lastPosition(each)));
+  if (log === undefined) return null;
+  const { index, term } = lastPosition(log);
+  return unusual(say('because.noOp.open', entryName(entryAt(log, index)?.command, term)));
+}
+
+/** The parts of a claim with such a reason. The last screen keeps it, because nothing else explains the wait. */
+export const untilWrite = (
+  world: World<Raft>,
+  leader: ProcessId,
+  because: StorySentence,
+): Pick<Claim, 'because' | 'next' | 'namesCause'> => ({
+  because,
+  next: ifWritten(world, leader),
+  namesCause: true,
+});
 
 export const whyReadWaits = (world: World<Raft>, id: ProcessId | null): StorySentence | null =>
   heldUp(world, id, 'reads-after-own-commit') && id !== null && canCommit(world, id)

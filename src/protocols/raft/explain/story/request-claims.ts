@@ -13,7 +13,7 @@ import { entryOn } from './entry-name';
 import { type Event, unlessOff } from './event';
 import type { Claim } from './kinds';
 import { copyFirst } from './newcomer-claims';
-import { ifWritten, whyChangeWaits, whyReadWaits } from './next-write';
+import { untilWrite, whyChangeWaits, whyReadWaits } from './next-write';
 import { areLinked, canCommit, isUp, overviewOf } from './overview';
 import { say, saying } from './say';
 import { whyNumbered } from './session-claims';
@@ -33,7 +33,7 @@ export function requestClaim(
     const told = saying(why === 'unchanged' ? 'unchanged' : 'mustWait', actor, { name });
     // This leader cannot know whether an earlier change is committed.
     const waits = why === 'own-commit' || why === 'change' ? whyChangeWaits(world, actor) : null;
-    if (waits !== null) return { ...told, because: waits, next: ifWritten(world, actor) };
+    if (waits !== null) return { ...told, ...untilWrite(world, actor, waits) };
     return { ...told, because: say(`because.mustWait.${why}`) };
   }
   const { leader = null, reads = [] } = contextOf(server) ?? {};
@@ -51,7 +51,7 @@ export function requestClaim(
   )
     return { because: unusual(say('because.noMember')) };
   const waits = request.type === 'get' && reads.length > 0 ? whyReadWaits(world, leader) : null;
-  if (waits !== null && leader !== null) return { because: waits, next: ifWritten(world, leader) };
+  if (waits !== null && leader !== null) return untilWrite(world, leader, waits);
   if (request.type === 'get' && reads.length > 0)
     return stateOf(server) === 'leader'
       ? { because: unlessOff(world, 'confirms', { name }) }

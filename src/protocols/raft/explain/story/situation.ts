@@ -261,6 +261,7 @@ export function oldEntry(world: World<Raft>): Claim | null {
     {
       ...(isSafe && { says: say('claim.safe.oldEntry', entry) }),
       ...{ because, about: about(leader.id, ...have), isKey: !isSafe },
+      ...(waits && { namesCause: true }),
       terms: [say('term.block')],
       next: ifErased(world, leader.id, { index, term }) ?? (waits ? ifWritten : ifDies)(world, leader.id),
     },

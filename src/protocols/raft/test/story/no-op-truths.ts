@@ -19,6 +19,8 @@ export const noOpTruths: Readonly<Record<string, Truth>> = {
     lacksOwn(moment, name) && milestones(moment, 'committed').every(({ facts }) => facts.index < lastOf(moment, name)),
   'raft.story.because.noOp.unknown': (moment, { name }) =>
     lacksOwn(moment, name) && contextOf(moment.past.head.world, name).commitIndex < lastOf(moment, name),
+  'raft.story.because.noOp.open': (moment, { name, term }) =>
+    lacksOwn(moment, name) && term >= lastPosition(contextOf(moment.past.head.world, name).stable.log).term,
   'raft.story.because.noOp.oldEntry': (moment, { now }) =>
     moment.past.setup.processes.some(
       ({ name }) => lacksOwn(moment, name) && contextOf(moment.past.head.world, name).stable.term === now,
