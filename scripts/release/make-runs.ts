@@ -100,6 +100,16 @@ export async function makeLossesLink(): Promise<Samples['links']> {
 export const makeLossesFiles = (folder: string): readonly Samples['opened-files'][] =>
   exportsOf('forgotten', { ...withLosses().getState(), title: 'Forgotten values' }, folder);
 
+/** The last of three servers goes on with its own list of voters, and restarts again. */
+export async function makeForcedLink(): Promise<Samples['links']> {
+  const scenario = known.scenarios.find(({ id }) => id === 'raft-lost-majority');
+  assert(scenario !== undefined, 'a released scenario stays');
+  const player = playerOf(scenario);
+  player.getState().toEnd();
+  perform(player, 'restart S3', 'run 500ms', 'start S1 with voters S1', 'run 500ms');
+  return { name: 'raft, forced voters', link: await linkTo(player), shows: showsOf(player.getState()) };
+}
+
 export async function makeScenarioLinks(): Promise<readonly Samples['scenario-links'][]> {
   const links: Samples['scenario-links'][] = [];
   for (const scenario of known.scenarios) {

@@ -30,6 +30,7 @@ import { zippedLecture } from './make-pdf-lecture';
 import {
   examples,
   makeFiles,
+  makeForcedLink,
   makeLateClientsFiles,
   makeLateClientsLink,
   makeLinks,
@@ -95,6 +96,7 @@ export async function writeSamples(folder: string, commit: string): Promise<void
       ...(await makeFindings(visit)),
       await makeLateClientsLink(),
       await makeLossesLink(),
+      await makeForcedLink(),
       ...live.links,
     ]);
     return { callsAfterPage: [...gradebooks.calls, ...charts.calls], savedPages: await makeSavedPages(visit, folder) };

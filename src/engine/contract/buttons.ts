@@ -11,6 +11,8 @@ export interface Buttons<P extends ProtocolTypes> {
   leader(world: World<P>): ProcessId | null;
   /** The processes that "Split" cuts off. `leader` is null unless it runs. */
   minority(world: World<P>, leader: ProcessId | null): readonly ProcessId[];
+  /** The voters that still run, if they are too few to decide anything. Otherwise none. */
+  survivors?(world: World<P>): readonly ProcessId[];
   /** The name of the usual request, such as "Propose". */
   readonly requestName: Sentence;
   /** Only a protocol that has `read` lets the user choose a `server`, which is up. */

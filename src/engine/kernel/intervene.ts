@@ -68,8 +68,10 @@ interface Done<P extends ProtocolTypes> {
 function apply<P extends ProtocolTypes>(cast: Cast<P>, draft: Draft<P>, act: Act<P>, index: StepIndex): Done<P> {
   const place = 'process' in act ? positionOf(draft.was, act.process) : -1;
   const process = draft.processes[place] as Process<P>;
-  if (act.type === 'start' && act.voters)
-    changeProcess(draft, place, { disk: { ...process.disk, voters: act.voters } });
+  if (act.type === 'start' && act.voters) {
+    const stable = cast.protocol.diskWithVoters?.(process.disk.stable, act.voters) ?? process.disk.stable;
+    changeProcess(draft, place, { disk: { ...process.disk, stable, voters: act.voters } });
+  }
   if (act.type === 'start') return { effects: boot(cast, draft, place), verdict: 'handled' };
   if (act.type === 'request') return request(cast, draft, place, process, act, index);
   if (act.type !== 'byHand') change(cast, draft, place, process, act);

@@ -176,6 +176,8 @@ export interface Protocol<P extends ProtocolTypes> {
   readonly losses?: Losses<P>;
   /** The configuration of a process that has its own list of voters. Null if it cannot start with this list. */
   withVoters?(config: P['config'], self: ProcessId, voters: readonly ProcessId[]): P['config'] | null;
+  /** For a protocol that keeps its voters with its data: the disk after a start with such a list. Later starts leave it alone. */
+  diskWithVoters?(stable: P['stable'], voters: readonly ProcessId[]): P['stable'];
   /** What its machines did in earlier revisions of the engine. */
   readonly earlier?: EarlierBehaviours<P>;
   readonly writable?: Writable<P>;

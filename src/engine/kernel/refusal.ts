@@ -61,13 +61,13 @@ export function refusal<P extends ProtocolTypes>(world: World<P>, act: Act<P>): 
 /** Returns why the protocol refuses the list of voters in an act, or null. */
 export function refusalOfVoters<P extends ProtocolTypes>(
   { withVoters }: Protocol<P>,
-  config: P['config'],
+  { config, processes }: World<P>['setup'],
   act: Act<P>,
 ): Refusal | null {
   if (act.type !== 'start' || act.voters === undefined) return null;
   if (withVoters === undefined) return 'noOwnVoters';
   const { process, voters } = act;
-  const isList = voters.length > 0 && new Set(voters).size === voters.length;
+  const isList = voters.length > 0 && processes.filter(({ id }) => voters.includes(id)).length === voters.length;
   return isList && withVoters(config, process, voters) !== null ? null : 'badVoters';
 }
 

@@ -10,6 +10,7 @@ import { createPlayer } from '../../../src/state/player/create-player';
 import { keepAlive } from '../../../src/state/player/playback/keep-alive';
 import { stillClock } from '../../../src/state/player/player-fixture';
 import { verbsFor } from '../../../src/ui/actions/menu/acts';
+import { goingOn } from '../../../src/ui/actions/menu/going-on';
 import { messageItems } from '../../../src/ui/actions/menu/menu-items';
 import {
   clockItems,
@@ -97,6 +98,23 @@ function chooseForMessage({ getState, dice }) {
   if (packet !== undefined) choose({ state: getState(), dice }, messageItems(packet, false));
 }
 
+/** Stops servers until the menu offers to go on without them. Sometimes they return. */
+function goOnAlone({ getState, state, world, dice }) {
+  if (state.entry.protocol.withVoters === undefined) return;
+  const offered = () => goingOn(worldAtPlayhead(getState()), state.entry);
+  const stopped = [];
+  for (let left = world.processes.length; left > 0 && offered() === null; left--) {
+    const victim = dice.pick(worldAtPlayhead(getState()).processes.filter(({ status }) => status === 'up'));
+    if (victim !== undefined && getState().act({ type: 'crash', process: victim.id })) stopped.push(victim.id);
+  }
+  if (offered()?.refusal !== null) return;
+  getState().act(offered().acts);
+  if (stopped.length === 0 || dice.upTo(1) === 0) return;
+  getState().toEnd();
+  if (dice.upTo(1) === 0) getState().act({ type: 'partition', groups: [stopped] });
+  getState().act(stopped.map((process) => ({ type: 'start', process })));
+}
+
 /** A new kind of act needs a move here. */
 const moves = [
   pressAny,
@@ -132,6 +150,7 @@ const moves = [
     const loss = dice.pick(forgetActs(process, state.entry.protocol));
     if (loss !== undefined) state.act(loss.acts);
   },
+  goOnAlone,
   chooseForMessage,
   chooseForMessage,
   ({ getState }) => {

@@ -58,7 +58,9 @@ function isToBlame(past, { name, what = 'record' }) {
   return past.setup.rulesOff.length > 0 || twinOf(past).violations.length === 0 || 'the twin breaks too';
 }
 
-const withoutLoss = (past) => lossesIn(past).length === 0 || 'a disk has lost something';
+const withoutLoss = (past) =>
+  (lossesIn(past).length === 0 && !toArray(past.interventions).some(({ act }) => act.voters)) ||
+  'a disk has lost something, or has got a forced list';
 
 const raft = (...ids) => ids.map((id) => `raft.story.${id}`);
 const paxos = (...ids) => ids.map((id) => `paxos.story.${id}`);

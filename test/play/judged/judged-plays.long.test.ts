@@ -10,13 +10,14 @@ import { stillClock } from '../../../src/state/player/player-fixture';
 import { sourceOf } from '../../../src/state/player/source-fixture';
 import { tabSources } from '../network-fixture';
 import { anyPlay } from './any-play';
+import { forced } from './forced';
 import { forgotten } from './forgotten';
 import { foreseen } from './hindsight';
 import { measured } from './measure';
 import { falseSentences, toldSentences } from './told-sentences';
 import { winners } from './winners';
 
-const judges = { ...measured, ...foreseen, ...winners, ...forgotten };
+const judges = { ...measured, ...foreseen, ...winners, ...forgotten, ...forced };
 
 /** The seeds for each tab. `ENSEMBLE_PLAYS=100..300` plays thousands of other runs. */
 const [first, last] = (process.env.ENSEMBLE_PLAYS ?? '1..8').split('..').map(Number);

@@ -24,6 +24,8 @@ export interface Log {
 export interface Membership {
   readonly index: number;
   readonly members: Members;
+  /** An operator has set it, so it is in no entry. */
+  readonly isForced?: true;
 }
 
 export const emptyLog = (members: Members): Log => ({
@@ -67,6 +69,12 @@ export const entriesAfter = (log: Log, index: number, limit = Number.POSITIVE_IN
 export const membersIn = ({ memberships }: Log): Members => newest(memberships).members;
 export const newestMembership = ({ memberships }: Log): Membership => newest(memberships);
 const newest = (memberships: readonly Membership[]): Membership => memberships[memberships.length - 1] as Membership;
+
+/** Replaces all memberships, and keeps the entries. The list stands at the base, so no leader can cut it off. */
+export const forceMembers = (log: Log, members: Members): Log => ({
+  ...log,
+  memberships: [{ index: log.base.index, members, isForced: true }],
+});
 
 export function append(log: Log, entry: Entry): Log {
   const { command } = entry;

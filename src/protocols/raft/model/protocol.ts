@@ -6,8 +6,9 @@ import { newTurn } from '../../shared/turn';
 import { actions } from './actions';
 import { earlierBehaviours } from './earlier-behaviours';
 import { auditor } from './invariants';
-import { emptyLog } from './log';
+import { emptyLog, forceMembers } from './log';
 import { losses } from './losses';
+import { membersOf } from './members';
 import { rules } from './rules';
 import { serverMachine } from './server-machine';
 import type { Raft, RaftContext } from './state';
@@ -28,6 +29,8 @@ export const raft: Protocol<Raft> = {
   ...behaviourOf<Raft>(serverMachine),
   emptyStable: ({ members }) => ({ term: 0, votedFor: null, log: emptyLog(members), snapshot: emptyMachine }),
   losses,
+  withVoters: (config, self, voters) => (voters.includes(self) ? config : null),
+  diskWithVoters: (stable, voters) => ({ ...stable, log: forceMembers(stable.log, membersOf(voters)) }),
   earlier: earlierOf(earlierBehaviours, actions, (earlier, guards) =>
     behaviourOf<Raft>(serverMachine.provide({ actions: asActions(newTurn<Raft, RaftContext>, earlier), guards })),
   ),

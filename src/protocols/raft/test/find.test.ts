@@ -204,3 +204,12 @@ it.each([
   expect(found[0]).toBe(card);
   expect(found.slice(0, 5)).toContain('raft-forgotten-vote');
 });
+
+it.each(['Raft cluster lost quorum, how to recover', 'etcd force-new-cluster', 'Raft 过半的服务器永久丢失，怎么恢复'])(
+  '"%s" finds the card on a lost majority first, and then its run',
+  (query) => {
+    const found = answersTo(query);
+    expect(found[0]).toBe('placing-a-cluster');
+    expect(found.slice(0, 5)).toContain('raft-lost-majority');
+  },
+);

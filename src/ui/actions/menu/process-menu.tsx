@@ -11,6 +11,7 @@ import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
 import { Menu } from '../../controls/menu';
 import { hasScissors } from '../hands/offer-scissors';
 import { BenchSections } from './bench-sections';
+import { goingOn } from './going-on';
 import type { AnyAct } from './menu-items';
 import { MenuRows } from './menu-rows';
 import { clockItems, firingItems, forgetActs, lifeItems, moveActs, peerItems, plainDiskItems } from './process-items';
@@ -84,6 +85,7 @@ export function ProcessMenu({ process, world, variables, anchor, perform, close 
   const timers = isByHand(world) ? firingItems(process, (timer) => ownName(t, portrait, `timer.${timer}`)) : [];
   const more = isWorkbench ? clockItems(process) : hasDisk ? plainDiskItems(process, world, story) : [];
   const move = moveActs(world, process.id);
+  const goOn = isRunning(process) ? goingOn(world, { story, protocol }) : null;
   return (
     <Menu {...menu}>
       <section className="process-menu">
@@ -95,6 +97,16 @@ export function ProcessMenu({ process, world, variables, anchor, perform, close 
             <code aria-hidden="true">{command}</code>
           </button>
         ))}
+        {goOn?.refusal === null && (
+          <button type="button" onClick={() => perform(goOn.acts, t('menu.goOn.did'))} data-menu-item="goOn">
+            {t('menu.goOn')}
+          </button>
+        )}
+        {goOn?.refusal && (
+          <p className="acts-refused" data-menu-item="goOn">
+            {t('menu.goOn.refused', { why: goOn.refusal })}
+          </p>
+        )}
         <MenuRows items={[...timers, ...lifeItems(process), ...more]} perform={perform} />
         {!isWorkbench && forget}
         {!isWorkbench && world.processes.length > 1 && (

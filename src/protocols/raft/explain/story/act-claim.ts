@@ -17,6 +17,7 @@ import type { Raft } from '../../model/state';
 import { contextOf, leaders, membersOf } from '../cluster';
 import { isNewsTimer } from './campaign-claims';
 import { shortRequest } from './entry-name';
+import { toldForced } from './forced-list';
 import { had } from './forgotten';
 import type { Claim } from './kinds';
 import { areEnough, haveSameVoters, isUp, overviewOf, reachesMajority } from './overview';
@@ -43,6 +44,7 @@ export function actClaim(
     const trial = act.isAdded && saying('trial', null, plain.says.values);
     return { ...plain, ...trial, ...requestClaim({ past, world, actor: act.process }, act.request, effects) };
   }
+  if (act.type === 'start' && act.voters) return { ...plain, ...toldForced(then, act.process) };
   const loss = toldLoss(then, (lost) => had(past, lost));
   if (loss !== null) return { ...plain, ...loss };
   return { ...plain, ...meaningOf({ before: () => worldAt(past, index - 1), world, index }, act, plain) };

@@ -1,7 +1,7 @@
 import type { Buttons } from '../../../../engine/contract/buttons';
 import { milliseconds } from '../../../../engine/kernel/ids';
 import { toArray } from '../../../../engine/kernel/vector';
-import type { World } from '../../../../engine/kernel/world';
+import { isRunning, processOf, type World } from '../../../../engine/kernel/world';
 import { asWord } from '../../../../engine/text/as-word';
 import { buttonText, impossible, largestMinority, othersUp, requestTo } from '../../../shared/buttons';
 import { writeIn } from '../../model/commands';
@@ -14,6 +14,11 @@ export const buttons: Buttons<Raft> = {
   role: () => 'leader',
   leader: leaderOf,
   minority: (world, leader) => largestMinority(world, overviewOf(world).voters, leader),
+  survivors(world) {
+    const { members, voters } = overviewOf(world);
+    const running = voters.filter((id) => isRunning(processOf(world, id)));
+    return areEnough(members, running) ? [] : running;
+  },
   requestName: buttonText('write'),
   request(world, server) {
     const target = server ?? leaderOf(world);

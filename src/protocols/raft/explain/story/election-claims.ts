@@ -9,7 +9,7 @@ import { nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { unusual } from '../../../shared/key-sentences';
 import { majority } from '../../../shared/quorum';
 import { about } from '../../../shared/story';
-import { isUpToDate, lastIndex, lastPosition, termAt } from '../../model/log';
+import { isUpToDate, lastIndex, lastPosition, newestMembership, termAt } from '../../model/log';
 import { isVoter } from '../../model/members';
 import type { Raft } from '../../model/state';
 import { contextOf, isOpen, membersOf, type Server, stableOf, stateOf, termOf, wouldVote } from '../cluster';
@@ -260,6 +260,8 @@ export function hasFirstEntry({ processes, setup }: World<Raft>, id: ProcessId |
   if (server === undefined || setup.config.noOp === false) return false;
   const { log, term } = server.disk.stable;
   const index = lastIndex(log);
+  // After a forced list, the first entry has that list.
+  if (newestMembership(log).index === index) return false;
   const isFirst = termAt(log, index) === term && termAt(log, index - 1) !== term;
   if (index === 1) return isFirst && processes.every((each) => lifeOf(each) !== 'down');
   return isFirst && index > (contextOf(server)?.commitIndex ?? index);

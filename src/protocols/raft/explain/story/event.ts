@@ -8,6 +8,7 @@ import { nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { forgottenIn } from '../../../shared/forgotten';
 import type { SafetyRule } from '../../model/rules';
 import type { Raft } from '../../model/state';
+import { forcedBlame } from './forced-list';
 import { blame, lossBehind } from './forgotten';
 import { say } from './say';
 
@@ -85,14 +86,16 @@ export function logRuleOff({ setup }: Pick<World<Raft>, 'setup'>): Sentence | nu
   return rule === undefined ? null : say('because.ruleOff', { rule });
 }
 
-/** Raft relies on what the disks keep. So if the rules about the log are on and a property is broken, a lost disk is the reason. */
+/** Raft relies on what the disks keep. So if the rules about the log are on and a property is broken, a lost or changed disk is the reason. */
 export function lostDisk(past: Past<Raft>): Sentence | null {
   const wiped = toArray(past.interventions).find(({ act }) => act.type === 'wipe')?.act;
   if (past.violations.length === 0 || logRuleOff(past) !== null) return null;
-  if (wiped?.type === 'wipe') return say('because.wiped', { name: nameIn(past, wiped.process) });
   // A read that does not ask a majority can be old without any loss.
   const isReadSafe = !['lease', 'leader', 'follower'].includes(past.setup.config.reads);
   const first = toArray(past.violations).find(({ invariant }) => isReadSafe || invariant !== 'fresh-reads');
   const lost = first && forgottenIn(past).findLast(({ step }) => step <= first.step);
+  const forced = first && forcedBlame(past, wiped !== undefined || lost !== undefined);
+  if (forced) return forced;
+  if (wiped?.type === 'wipe') return say('because.wiped', { name: nameIn(past, wiped.process) });
   return first && lost ? (lossBehind(past, first) ?? blame(lost)) : null;
 }

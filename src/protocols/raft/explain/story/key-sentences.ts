@@ -79,6 +79,9 @@ export const keySentences: KeySentences<Kind> = {
   },
   firstEntry: {},
   cutOff: {},
+  forced: {},
+  goesOn: { isOutcome: true },
+  twoClusters: { isOutcome: true },
   stepsDown: { says: (claim) => line(claim.because?.values.from === undefined ? 'alone' : 'outdated', claim) },
 
   tooFew: {

@@ -25,6 +25,7 @@ import {
 } from './election-claims';
 import { answered, commitClaim, dropped, membersCommitted } from './entry-claims';
 import type { Event } from './event';
+import { forkedCommit, goesOn, whyExposed } from './forced-list';
 import { toldBlindVote, withShorterLog } from './forgotten';
 import type { Claim } from './kinds';
 import { newcomerRules, toldNewcomers } from './newcomer-claims';
@@ -143,13 +144,17 @@ function effectClaim(event: Event, effect: Effect<Raft>): Claim | null {
     case 'steppedDown':
       return stepsDown(event);
     case 'committed':
-      return commitClaim(event, Number(facts.index)) ?? caughtUp(event, () => wasJustBehind(event));
+      return (
+        forkedCommit(event, Number(facts.index)) ??
+        commitClaim(event, Number(facts.index)) ??
+        caughtUp(event, () => wasJustBehind(event))
+      );
     case 'truncated':
       return dropped(event, facts);
     case 'snapshotInstalled':
       return snapshot(event, Number(facts.from) as ProcessId);
     case 'membersChanged':
-      return membersCommitted(event, Number(facts.index));
+      return goesOn(event, Number(facts.index)) ?? membersCommitted(event, Number(facts.index));
     default:
       return null;
   }
@@ -232,7 +237,7 @@ function stepsDown(event: Event): Claim {
     actor,
     { name: nameIn(world, actor) },
     {
-      because,
+      because: whyExposed(event) ?? because,
       about: about(actor),
       chapter: overviewOf(world).leader === null ? say('chapter.opening') : null,
       next: aboutRemoved(world),

@@ -71,7 +71,9 @@ function knownMembers({ processes }: World<Raft>): Members {
   // Usually the members have never changed.
   if (own.length === 1 && lists.every((list) => list.length === 1 && list[0]?.members === own[0]?.members))
     return (own[0] as Membership).members;
-  const all = lists.flat().toSorted((a, b) => b.index - a.index);
+  // An operator's list is newer than all entries, wherever it stands.
+  const forced = lists.flatMap((list, i) => (isUp(processes[i]) && list.at(-1)?.isForced ? list : []));
+  const all = [...forced, ...lists.flat().toSorted((a, b) => b.index - a.index)];
   const isIn = (list: Log['memberships'], { index, members: { voters } }: Membership): boolean =>
     list.some((each) => each.index === index && each.members.voters.join() === voters.join());
   const known = all.find((each) =>

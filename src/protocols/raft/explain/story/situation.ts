@@ -17,6 +17,7 @@ import type { Raft, Read } from '../../model/state';
 import { contextOf, isOpen, leaders, membersOf, type Server, stateOf, termOf, wouldVote } from '../cluster';
 import { entryName } from './entry-name';
 import { unlessOff } from './event';
+import { twoClusters } from './forced-list';
 import { ifErased } from './if-erased';
 import type { Claim } from './kinds';
 import { ifWritten, whyEntryWaits } from './next-write';
@@ -43,7 +44,13 @@ export function situationIn(world: World<Raft>): readonly Claim[] {
   const isStarting = world.setup.start === 'all' && world.processes.some(({ incarnation }) => incarnation === 0);
   if (isStarting || isListDue(world)) return [];
   const found =
-    tooFew(world) ?? unansweredRead(world) ?? cutOff(world) ?? noSide(world) ?? split(world) ?? oldEntry(world);
+    twoClusters(world) ??
+    tooFew(world) ??
+    unansweredRead(world) ??
+    cutOff(world) ??
+    noSide(world) ??
+    split(world) ??
+    oldEntry(world);
   return found === null ? [] : [found];
 }
 

@@ -3,6 +3,7 @@ import { saidIn } from '../../../shared/test/said';
 import { claimKinds } from '../../explain/story/kinds';
 import { actTruths } from './act-truths';
 import { erasedTruths } from './erased-truths';
+import { forcedTruths } from './forced-truths';
 import { futileTruths } from './futile-truths';
 import { newcomerTruths } from './newcomer-truths';
 import { oneWayTruths } from './one-way-truths';
@@ -29,6 +30,7 @@ describe('the story of Raft', () => {
       ...newcomerTruths,
       ...oneWayTruths,
       ...actTruths,
+      ...forcedTruths,
     });
     expect(claimKinds.filter((kind) => !checked.includes(`raft.story.claim.${kind}`))).toEqual([]);
   });

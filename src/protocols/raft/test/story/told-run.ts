@@ -14,6 +14,7 @@ import { termAt } from '../../model/log';
 import type { Raft } from '../../model/state';
 import { actTruths, crashTruths } from './act-truths';
 import { erasedTruths } from './erased-truths';
+import { forcedTruths } from './forced-truths';
 import { futileTruths } from './futile-truths';
 import { wrongMarks } from './marks';
 import { memberTruths } from './member-truths';
@@ -180,6 +181,7 @@ export function falseAt(moment: Moment, { says, because }: Claim, isFirst: boole
         firstTruths[id] ??
         crashTruths[id] ??
         erasedTruths[id] ??
+        forcedTruths[id] ??
         futileTruths[id] ??
         sessionTruths[id] ??
         memberTruths[id] ??

@@ -15,6 +15,7 @@ export const buttons: Buttons<Service> = {
     const clients = clientsIn(world).filter((each) => servers.some((id) => id === clientOf(each)?.server));
     return [...servers, ...clients.map(({ id }) => id)];
   },
+  survivors: (world) => ensemble.survivors?.(serversIn(world)) ?? [],
   requestName: ensemble.requestName,
   /** A client without a session could only fail, so then a server takes the request. */
   request(world) {

@@ -1,6 +1,6 @@
 import type { Buttons, UsualRequest } from '../../../../engine/contract/buttons';
 import type { ProcessId } from '../../../../engine/kernel/ids';
-import type { World } from '../../../../engine/kernel/world';
+import { isRunning, processOf, type World } from '../../../../engine/kernel/world';
 import { buttonText, impossible, largestMinority, othersUp, requestTo } from '../../../shared/buttons';
 import { isQuorum } from '../../model/quorum-verifier';
 import type { ZooKeeper } from '../../model/state';
@@ -16,6 +16,11 @@ export const buttons: Buttons<ZooKeeper> = {
   minority(world, leader) {
     const { config } = overviewOf(world);
     return largestMinority(world, config.voters, leader, (ids) => isQuorum(config, ids));
+  },
+  survivors(world) {
+    const { config } = overviewOf(world);
+    const running = config.voters.filter((id) => isRunning(processOf(world, id)));
+    return isQuorum(config, running) ? [] : running;
   },
   requestName: buttonText('write'),
   request: (world, server = null) => sending(world, server, newZnode(world)),

@@ -1,0 +1,158 @@
+import type { Past, WhatIf } from '../../../../engine/contract/story';
+import type { ProcessId, StepIndex } from '../../../../engine/kernel/ids';
+import type { Facts } from '../../../../engine/kernel/protocol';
+import { arrivalIn, worldAt } from '../../../../engine/kernel/run';
+import type { Sentence } from '../../../../engine/kernel/sentence';
+import { at, toArray } from '../../../../engine/kernel/vector';
+import { isRunning, nameIn, processOf, type World } from '../../../../engine/kernel/world';
+import { unusual } from '../../../shared/key-sentences';
+import { about } from '../../../shared/story';
+import { isWrite } from '../../model/commands';
+import { entryAt, hasEntry, membersIn } from '../../model/log';
+import { everyone } from '../../model/members';
+import type { Raft } from '../../model/state';
+import { contextOf, leaders, membersOf, type Server, stableOf, termOf } from '../cluster';
+import { entryName } from './entry-name';
+import type { Event } from './event';
+import type { Claim } from './kinds';
+import { areEnough, areLinked, haveSameVoters, reachedBy } from './overview';
+import { claimOf, say, saying } from './say';
+import { positionOfRequest } from './stale-read';
+
+// What the story says after a server has started with its own list of voters.
+
+const isForced = ({ processes }: World<Raft>): boolean => processes.some(({ disk }) => disk.voters !== null);
+
+interface Force {
+  readonly process: ProcessId;
+  readonly step: StepIndex;
+}
+
+const forcesIn = ({ interventions }: Past<Raft>): readonly Force[] =>
+  toArray(interventions).flatMap(({ act, step }) =>
+    act.type === 'start' && act.voters ? { process: act.process, step } : [],
+  );
+
+/** How many confirmed writes the log of a server lacks, with the first and the last of them. */
+function lackedBy(past: Past<Raft>, world: World<Raft>, id: ProcessId): Facts {
+  const { log } = stableOf(processOf(world, id) as Server);
+  const names = toArray(world.requests).flatMap((asked) => {
+    const { request, outcome } = asked;
+    if (!isWrite(request) || outcome === null || outcome.type === 'lost' || outcome.result.error !== null) return [];
+    const place = positionOfRequest(past, asked);
+    const isKept = !place || place.index <= log.base.index || hasEntry(log, { ...place, command: request });
+    return isKept ? [] : [String(entryName(request, place.term).entry)];
+  });
+  return { lacks: names.length, first: names[0] ?? '', entry: names.at(-1) ?? '' };
+}
+
+/** The act, and what the operator has risked with it. */
+export function toldForced(past: Past<Raft>, id: ProcessId): Partial<Claim> {
+  const { world } = past.head;
+  return {
+    ...saying('forced', id, { name: nameIn(world, id), count: membersOf(world, id).voters.length }),
+    because: unusual(say('because.forced', lackedBy(past, world, id))),
+    isKey: true,
+  };
+}
+
+/** A leader has committed the entry that repeats its forced list. */
+export function goesOn({ past, world, actor }: Event, index: number): Claim | null {
+  const context = contextOf(processOf(world, actor));
+  const [before, now] = context?.stable.log.memberships.slice(-2) ?? [];
+  if (context?.role.type !== 'leader' || now?.index !== index || !before?.isForced) return null;
+  const listed = everyone(now.members);
+  const others = world.processes.filter(
+    ({ id }) => !listed.includes(id) && everyone(membersOf(world, id)).includes(id),
+  );
+  if (!haveSameVoters(before.members, now.members) || others.length === 0) return null;
+  const lacked = lackedBy(past, world, actor);
+  const because = unusual(lacked.lacks === 0 ? say('because.goesOn') : say('because.forced', lacked));
+  const more = { because, about: about(actor), isKey: true, next: ifReturn(world, listed, others) };
+  return claimOf('goesOn', actor, { name: nameIn(world, actor) }, more);
+}
+
+/** The old servers can make a cluster of their own only if they are a majority of their list. */
+function ifReturn(world: World<Raft>, listed: readonly ProcessId[], others: readonly Server[]): WhatIf | null {
+  const names = (ids: readonly ProcessId[]): string => ids.map((id) => nameIn(world, id)).join(' ');
+  const old = others.map(({ id }) => id);
+  if (others.some(isRunning) || !others.some((each) => areEnough(membersIn(stableOf(each).log), old))) return null;
+  return {
+    asks: say('ask.returnsApart'),
+    commands: [`partition ${names(listed)} / ${names(old)}`, `start ${names(old)}`],
+  };
+}
+
+/** Two leaders that cannot reach each other, each with its own majority. */
+function rivalLeaders(world: World<Raft>): readonly [ProcessId, ProcessId] | null {
+  const term = (id: ProcessId): number => termOf(processOf(world, id) as Server);
+  const backers = (id: ProcessId): readonly ProcessId[] =>
+    reachedBy(world, id).filter((each) => term(each) <= term(id));
+  const able = (isForced(world) ? leaders(world) : []).filter((id) => areEnough(membersOf(world, id), backers(id)));
+  const [one, other] = able.toSorted((a, b) => a - b);
+  if (one === undefined || other === undefined || areLinked(world, one, other)) return null;
+  return backers(one).some((id) => backers(other).includes(id)) ? null : [one, other];
+}
+
+/** Once the logs have forked, a write counts only for the cluster of its leader. */
+export function forkedCommit({ past, world, actor }: Event, index: number): Claim | null {
+  const context = isForced(world) && past.violations.length > 0 ? contextOf(processOf(world, actor)) : null;
+  const entry = context?.role.type === 'leader' ? entryAt(context.stable.log, index) : undefined;
+  if (entry === undefined || !isWrite(entry.command)) return null;
+  const values = { index, ...entryName(entry.command, entry.term) };
+  return claimOf('committed', null, values, { about: about(actor), next: rivalLeaders(world) && ifHeals });
+}
+
+/** Why it matters that a leader steps down for a server that its forced list has left out. */
+export function whyExposed({ step, world, actor }: Event): Sentence | null {
+  const [from, listed] = [arrivalIn(step)?.from, processOf(world, actor)?.disk.voters];
+  if (from === undefined || !listed || [...listed, ...everyone(membersOf(world, actor))].includes(from)) return null;
+  return unusual(say('because.byForce.reached', { name: nameIn(world, actor) }));
+}
+
+const ifHeals: WhatIf = { asks: { id: 'story.ask.heals', values: {} }, commands: ['heal'] };
+
+export function twoClusters(world: World<Raft>): Claim | null {
+  const both = rivalLeaders(world);
+  if (both === null) return null;
+  const values = { name: nameIn(world, both[0]), other: nameIn(world, both[1]) };
+  const more = { because: unusual(say('because.twoClusters')), about: about(...both), isKey: true, next: ifHeals };
+  return claimOf('twoClusters', null, values, more);
+}
+
+/** Blames a forced list for a broken property. If a disk has lost something too, only a list that has changed the voters is to blame. */
+export function forcedBlame(past: Past<Raft>, hasLoss: boolean): Sentence | null {
+  const broken = toArray(past.violations).at(-1)?.step ?? 0;
+  const changes = ({ process, step }: Force): boolean =>
+    !haveSameVoters(membersOf(worldAt(past, step - 1), process), membersOf(worldAt(past, step), process));
+  const forces = forcesIn(past).filter((each) => each.step <= broken && (!hasLoss || changes(each)));
+  const [first] = forces;
+  if (first === undefined) return null;
+  const blame = (id: string, process: ProcessId): Sentence => say(`because.${id}`, { name: nameIn(past, process) });
+  if (rivalLeaders(past.head.world) !== null) return blame('byForce.split', first.process);
+  const erased = byOutsider(past, forces, 'truncated');
+  if (erased !== undefined) return blame('byForce.erased', erased);
+  const deposed = byOutsider(past, forces, 'steppedDown');
+  return deposed === undefined ? blame('byForce', first.process) : blame('byForce.reached', deposed);
+}
+
+/** A server with a forced list to which this has happened on a message from outside its list. */
+const byOutsider = (past: Past<Raft>, forces: readonly Force[], what: Raft['milestone']): ProcessId | undefined =>
+  toArray(past.milestones).findLast(({ milestone, process, step }) => {
+    const isSince = milestone === what && forces.some((each) => each.process === process && each.step < step);
+    const taken = isSince ? at(past.steps, step) : undefined;
+    const from = taken && arrivalIn(taken)?.from;
+    return from !== undefined && !everyone(membersOf(worldAt(past, step - 1), process)).includes(from);
+  })?.process;
+
+/** Takes from a claim what is true only of one cluster. Null if that is the claim itself. */
+export function despiteForce(world: World<Raft>, claim: Claim): Claim | null {
+  if (!isForced(world)) return claim;
+  const { kind, because } = claim;
+  const both = kind === 'broken' ? twoClusters(world) : null;
+  if (both !== null) return { ...claim, says: both.says, about: both.about, entries: undefined, next: both.next };
+  // Servers that the list has left out can be a majority of the old list.
+  if (kind === 'unsafe' || kind === 'removed') return null;
+  const promises = kind === 'older' || (kind === 'committed' && because?.values.need !== 1);
+  return promises ? { ...claim, because: null } : claim;
+}

@@ -1,0 +1,88 @@
+import { describe, expect, it } from 'vitest';
+import { createTranslator } from '../../../engine/i18n/translator';
+import { intervene } from '../../../engine/kernel/run';
+import { toArray } from '../../../engine/kernel/vector';
+import { tell } from '../../../engine/story/telling';
+import { membersOf } from '../explain/cluster';
+import { story } from '../explain/story/story';
+import { played } from './played';
+
+const led = (header = 'servers: 3') =>
+  `---\nprotocol: raft\n${header}\n---\nrun 1ms\ntimer S1 electionTimeout in 0ms\nrun settled\nS1 set x 1\nrun settled\n`;
+const force = 'crash S1 S2\nrestart S3 with voters S3\nrun settled\n';
+const alone = `${led()}${force}`;
+const votersAt = (trace, id) => membersOf(trace.head.world, id).voters;
+
+function told(text, language = 'en') {
+  const t = createTranslator(language);
+  return toArray(tell(played(text), story).scenes).map(({ claim: { says, because } }) =>
+    [says, because].flatMap((each) => (each ? t(each) : [])).join(' | '),
+  );
+}
+
+describe('a forced list of voters', () => {
+  it('lets the survivor lead with its whole log', () => {
+    played(`${alone}expect leader S3\nexpect S3 value x 1\nexpect invariants hold`);
+  });
+
+  it('replaces a list that is in the log, and holds after a restart', () => {
+    const trace = played(`${led()}S1 remove S2\nrun settled\ncrash S1 S2\nrestart S3 with voters S3\nrestart S3`);
+    expect(votersAt(trace, 3)).toEqual([3]);
+  });
+
+  it.each(['', '\nconfig: {snapshotAfter: 2}'])('gives way to a later change, also after a restart%s', (config) => {
+    const joined = 'wipe S1\nstart S1\nS3 add S1\nrun settled\nrestart S3\nrun settled\nexpect invariants hold';
+    const trace = played(`${led(`servers: 3${config}`)}${force}${joined}`);
+    expect([1, 3].map((id) => votersAt(trace, id).join())).toEqual(['1,3', '1,3']);
+  });
+
+  it('holds for a survivor that copies an older list from the other one', () => {
+    const behind = 'crash S4\nS1 remove S5\nrun settled\ncrash S1 S2 S3 S5\nstart S3 S4 with voters S3 S4\nrun settled';
+    expect(votersAt(played(`${led('servers: 5')}${behind}`), 4)).toEqual([3, 4]);
+  });
+
+  it.each([[[1]], [[3, 3]], [[3, 9]], [[]]])('is refused if it is %j', (voters) => {
+    const trace = played(`${led()}crash S3`);
+    expect(intervene(trace, { type: 'start', process: 3, voters }, trace.head.world.now).refusal).toBe('badVoters');
+  });
+});
+
+describe('the story of a forced list', () => {
+  const lagging = `${led()}isolate S3\nS1 set x 2\nrun 30ms\nS1 set y 3\nrun 30ms\n${force}`;
+  const apart = `${alone}S3 set x 2\nrun settled\npartition S3 / S1 S2\nstart S1 S2\nrun 1s\n`;
+  const erased = `${apart}restart S1 S2\nrun 1s\nheal\nrun 1s`;
+
+  it('names the confirmed writes that the survivor lacks, and blames the act', () => {
+    const lines = told(lagging);
+    expect(lines).toContain(
+      'S3 starts with itself as the only voter. | It lacks two confirmed writes: x = 2 and y = 3.',
+    );
+    expect(lines.at(-1)).toMatch(/x = 2 was committed.*Raft is not to blame: you forced a list of voters on S3/);
+  });
+
+  it('ends with the risk if it lacks none, and offers the return of the others', () => {
+    expect(told(alone).at(-1)).toMatch(/at a risk.*no operator could know/);
+    const { next } = story.claims(played(alone)).at(-1);
+    expect(told(`${alone}${next.commands.join('\n')}\nrun 1s`).at(-1)).toMatch(
+      /^Two clusters accept writes.*not to blame/,
+    );
+  });
+
+  it('tells the writes of both clusters', () => {
+    const lines = told(`${apart}S3 set x 3\nrun 50ms\nS1 set x 4\nrun 50ms`).join('\n');
+    expect(lines).toMatch(/x = 3 is committed.*x = 4 is committed/s);
+  });
+
+  it('says that old servers erase the writes of the survivor, and that etcd would reject them', () => {
+    const lines = told(erased).join('\n');
+    expect(lines).toMatch(/S3 no longer leads.*can now erase writes of S3.*erased entries of S3\. etcd would reject/s);
+  });
+
+  it.each([
+    ['en', 56, 85],
+    ['zh-CN', 22, 40],
+  ])('fits the headline in %s', (language, claim, reason) => {
+    const lines = [lagging, erased].flatMap((text) => told(text, language)).map((line) => line.split(' | '));
+    expect(lines.filter(([says, because = '']) => says.length > claim || because.length > reason)).toEqual([]);
+  });
+});
