@@ -47,9 +47,10 @@ export function problemsOfToldSteps(trace: AnyTrace): readonly string[] {
     const end = at(trace.steps, step);
     const isOnWrite = tone === 'broken' || (scene.claim.step !== undefined && algorithm.linesOfClaims?.[kind]);
     if (end?.occurrence.event?.kind !== 'synced' || !isOnWrite) return [];
-    // A leader of Paxos Commit counts its own disk, and decides at once.
+    // A leader of Paxos Commit and the only voter of Raft count their own disks, and decide at once.
+    const atOnce = ['commit.abort', 'voted.majority', 'commit.rule'];
     const isRight =
-      told.index === step ? litLine(trace, sentence) === 'commit.abort' : writersOf(trace, end).includes(told.index);
+      told.index === step ? atOnce.includes(litLine(trace, sentence)) : writersOf(trace, end).includes(told.index);
     return isRight ? [] : `${kind} at step ${step + 1} shows step ${told.index + 1}`;
   });
 }

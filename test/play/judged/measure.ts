@@ -140,7 +140,12 @@ function lastsUntilWin(past, { time }) {
   const [{ act: first } = {}] = acts;
   const isPlain =
     acts.length === 1 && first.type === 'crash' && first.process === before.process && acts[0].step > before.step;
-  const promises = toArray(past.steps).filter(({ effects }) => effects.some(({ type }) => type === 'persist'));
+  // A majority has left its leader once the newer term is on its disks.
+  const promises = toArray(past.steps).filter(
+    ({ effects, occurrence }) =>
+      effects.some(({ type }) => type === 'persist') ||
+      (occurrence.event?.kind === 'synced' && occurrence.event.stable.term === (win.facts.term ?? null)),
+  );
   const starts =
     isPlain && !hasLoss({ worlds: [past.head.world] }) ? acts : [...acts, ...toArray(past.milestones), ...promises];
   const [named] = microseconds(time);

@@ -12,7 +12,7 @@ export const searchHints: SearchHints = {
     'question:be-the-follower': 'log matching property, consistency check, inconsistent logs',
     'question:be-the-voter': 'election restriction, up-to-date log, 日志新旧',
     'question:first-commit-of-a-term': 'no-op entry',
-    'question:placing-a-cluster.majority-lost': 'lost quorum, recover, peers.json, 恢复',
+    'question:placing-a-cluster.majority-lost': 'lost quorum, recover, etcd force-new-cluster, peers.json, 恢复',
     'question:old-entry-third-copy': 'entries of a previous term, commit rule',
     'question:read-at-old-leader': 'ReadIndex, lease read, read-only requests',
     'question:timeout-and-latency':
@@ -23,7 +23,7 @@ export const searchHints: SearchHints = {
     'run:raft-joint-consensus': 'membership change',
     'run:raft-leader-completeness': 'leader completeness, safety, 安全性',
     'run:raft-log-repair': 'AppendEntries, nextIndex, prevLogIndex, log matching',
-    'run:raft-lost-majority': 'etcd force-new-cluster, recover',
+    'run:raft-lost-majority': 'etcd force-new-cluster, recover, 永久丢失',
     'run:raft-new-server': 'membership change, learner, single-server change, 单步变更',
     'run:raft-no-empty-entry': 'commitIndex does not advance after an election, stuck',
     'run:raft-pre-vote': 'election storm, disruptive server, flapping, 选举风暴',

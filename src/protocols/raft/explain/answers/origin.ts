@@ -33,6 +33,7 @@ export function origin(setup: Setup<Raft>, world: World<Raft> | null): Origin | 
 function isPlainCluster({ config: { members }, processes }: Setup<Raft>, world: World<Raft> | null): boolean {
   // A change can decide an election, and then vanish from all logs.
   if (world !== null && toArray(world.requests).some(({ request }) => request.type === 'change')) return false;
+  if (world?.processes.some(({ disk }) => disk.voters !== null)) return false;
   return (
     members.learners.length === 0 &&
     processes.every(
