@@ -38,7 +38,8 @@ export async function anyPlay(tabRun, seed) {
   for (let left = 1 + upTo(3); left > 0; left--) {
     const state = getState();
     const world = worldAtPlayhead(state.life ?? state);
-    await dice.pick(moves)({ getState, state, world, process: dice.pick(world.processes), dice });
+    const possible = moves.filter((move) => move !== goOnAlone || state.entry.protocol.withVoters !== undefined);
+    await dice.pick(possible)({ getState, state, world, process: dice.pick(world.processes), dice });
     if (upTo(1) === 0) getState().toEnd();
     else stepOn(getState, upTo(20));
   }
@@ -100,7 +101,6 @@ function chooseForMessage({ getState, dice }) {
 
 /** Stops servers until the menu offers to go on without them. Sometimes they return. */
 function goOnAlone({ getState, state, world, dice }) {
-  if (state.entry.protocol.withVoters === undefined) return;
   const offered = () => goingOn(worldAtPlayhead(getState()), state.entry);
   const stopped = [];
   for (let left = world.processes.length; left > 0 && offered() === null; left--) {
