@@ -32,7 +32,7 @@ import { runLibrary } from './run-library';
 import { Screen } from './screens';
 
 const Workbench = late(
-  async () => (await import('./workbench')).Workbench,
+  async (page) => (await import('./workbench')).workbenchOver(page),
   MissingWorkbench,
   () => null,
 );

@@ -1,9 +1,11 @@
 import type { CSSProperties, JSX } from 'react';
+import { loadVerbHelpTexts } from '../engine/i18n/load-verb-help-texts';
 import { BenchBar, StopsButton } from '../features/workbench/ui/bench-bar';
 import { CommandLine } from '../features/workbench/ui/command-box/command-line';
 import { InvariantsLine } from '../features/workbench/ui/invariants/invariants-line';
 import { NearTime } from '../features/workbench/ui/near-time';
 import { Tools } from '../features/workbench/ui/tools';
+import type { PageStore } from '../state/page/contract';
 import type { BandProps } from '../ui/band/band';
 import { useIsViewOpen, useShownView } from '../ui/band/shown-view';
 import { useFullParts } from '../ui/band/use-run-parts';
@@ -23,6 +25,11 @@ import '../ui/layout/compact.css';
 
 /** The cells of the grid, in units of the page. The commands and the invariants stand at the foot of the stage's cell. */
 const grid = { inspector: 300, events: 340, commands: 42, bandShare: 0.36 };
+
+export async function workbenchOver(page: PageStore): Promise<() => JSX.Element> {
+  await loadVerbHelpTexts(page.getState().language);
+  return Workbench;
+}
 
 /** The same run, nearer: the inspector, events, commands, and time at an even scale. */
 export function Workbench(): JSX.Element {

@@ -1,4 +1,5 @@
 import type { ComponentType } from 'react';
+import { loadDecidedTexts } from '../../engine/i18n/load-decided-texts';
 import { startJob } from '../../features/check/client';
 import { CheckerDialog } from '../../features/check/ui/checker-dialog';
 import type { Checker } from '../../features/check/ui/checker-ports';
@@ -9,7 +10,7 @@ import { loadModels } from '../protocol-parts';
 import { loadProtocols } from '../registry';
 
 export async function checkOver(page: PageStore): Promise<ComponentType<RouteTo<'check'>>> {
-  const registry = await loadProtocols(page);
+  const [registry] = await Promise.all([loadProtocols(page), loadDecidedTexts(page.getState().language)]);
   const models = await loadModels(registry);
   const checker: Checker = { registry, models, start: startJob, clock: browserClock(window) };
   return ({ id }) => <CheckerDialog id={id} checker={checker} />;

@@ -1,7 +1,7 @@
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { preferredLanguage } from '../../engine/i18n/languages';
-import { loadTexts } from '../../engine/i18n/load-texts';
+import { loadVerbHelpTexts } from '../../engine/i18n/load-verb-help-texts';
 import type { Sentence } from '../../engine/kernel/sentence';
 import { crashLinkIn } from '../../engine/sharing/crash-link';
 import type { EmbedReport } from '../../engine/sharing/embed-messages';
@@ -42,7 +42,7 @@ export async function openEmbedded(root: HTMLElement): Promise<void> {
   if (embed?.theme) page.getState().setTheme(embed.theme);
   followRoot(page, window);
   guardCode(page);
-  await loadTexts(language);
+  await loadVerbHelpTexts(language);
   const openHash = async (hash: string): Promise<Sentence | null> =>
     (await openAddress(page, { hash, search: '' }))[0] ?? null;
   const port = openParentPort(

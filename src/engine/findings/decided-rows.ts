@@ -60,7 +60,7 @@ function disksAt({ story }: ProtocolEntry, trace: AnyTrace, step: number): Disks
 /** What this step has added to a disk. */
 function savedIn(before: Disks, after: Disks, name: string, t: Translate): Sentence | null {
   const parts = addedTo(before.get(name), after.get(name), t);
-  return parts.length === 0 ? null : said('saved', { name, parts });
+  return parts.length === 0 ? null : { id: 'check.decided.saved', values: { name, parts } };
 }
 
 /** The entry that reaches the disk of a process in this step, and who has it by then. Null if none does. */

@@ -11,7 +11,7 @@ import { inMs } from './in-ms';
 
 export type Decision = Extract<Decided, { readonly type: 'decided' }>;
 
-export const said = (id: string, values: Facts = {}): Sentence => ({ id: `check.decided.${id}`, values });
+export const said = (id: string, values: Facts = {}): Sentence => ({ id: `decided.${id}`, values });
 
 /** “After the deciding step at 5.7 ms, only commit was possible.” */
 export const onlySentence = ({ outcome, step }: Decision, trace: AnyTrace): Sentence =>

@@ -5,7 +5,7 @@ import type { ProtocolTypes } from '../kernel/protocol';
 import type { Setup } from '../kernel/world';
 
 const help = (form: string, example: string, name: string): VerbHelp => ({
-  ...{ form, example, help: `command-box.help.${name}` },
+  ...{ form, example, help: `verb-help.${name}` },
 });
 
 /** Verbs of every protocol, in the order of the reference page. Dialects add their requests. `fitted` adapts the examples to a cluster. */

@@ -117,7 +117,7 @@ describe('a burst of 21 writes', () => {
     expect(markup).not.toContain('<canvas');
   });
 
-  it('leaves the small proposals to the canvas among ten', () => {
-    expect(stageOf(10)).toMatch(/<canvas.*<g class="sky-crowd"><\/g>/);
+  it('leaves the small proposals to the canvas among ten', async () => {
+    await expect.poll(() => stageOf(10), { timeout: 20_000 }).toMatch(/<canvas.*<g class="sky-crowd"><\/g>/);
   });
 });

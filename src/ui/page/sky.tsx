@@ -11,7 +11,6 @@ import { late } from '../late/late';
 import type { Measures } from '../layout/measures';
 import { attachFlights } from '../stage/attach-flights';
 import { isLargeCluster, isPainted } from '../stage/crowd';
-import { CrowdCanvas } from '../stage/crowd-canvas';
 import { type Flight, flightsIn } from '../stage/flights';
 import { BallotWays, Dots, Messages, Tails } from '../stage/messages';
 import type { Row } from '../stage/row';
@@ -23,6 +22,11 @@ import { useSky } from '../stage/use-sky';
 import { Wires } from '../stage/wires';
 
 const LiveQueues = late(async () => (await import('../actions/by-hand/live-queues')).LiveQueues);
+/** Only a cluster of ten or more needs it. */
+const CrowdCanvas = late(
+  async () => (await import('../stage/crowd-canvas')).CrowdCanvas,
+  () => null,
+);
 
 interface SkyProps {
   readonly world: AnyWorld;

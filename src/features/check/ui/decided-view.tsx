@@ -53,13 +53,13 @@ export function DecidedView({ checker }: { readonly checker: Checker }): JSX.Ele
     <>
       <div className="checker-head">
         <h1 tabIndex={-1}>{t('check.show.decided')}</h1>
-        <span>{variant && t('check.decided.variant', { variant })}</span>
+        <span>{variant && t('decided.variant', { variant })}</span>
         <ProtocolChoice entries={entries} chosen={own} choose={openExample} isInline />
       </div>
       <p className="checker-reason" hidden={isPresenting}>
         {t('check.about.decided')}
         <br />
-        {t('check.decided.run', { title })}
+        {t('decided.run', { title })}
       </p>
       <ThisRun key={own} checker={checker} />
     </>
@@ -96,20 +96,20 @@ function ThisRun({ checker }: { readonly checker: Checker }): JSX.Element {
     return (
       <>
         <h2>
-          {t(state === 'noModel' || state === 'running' ? `check.${state}` : `check.decided.${state}`, { count, name })}
+          {t(state === 'noModel' || state === 'running' ? `check.${state}` : `decided.${state}`, { count, name })}
         </h2>
         <p>
-          {t(state === 'noModel' ? 'check.noModel.why' : `check.decided.${state}.why`, {
+          {t(state === 'noModel' ? 'check.noModel.why' : `decided.${state}.why`, {
             ...longPatience,
             most: subject && mostProcesses(subject),
           })}
         </p>
         {state !== 'running' && subject?.model.stake && (
           <p className="checker-example">
-            <Action id="check.decided.example" act={() => openExample(trace.setup.protocol)} isMain />
+            <Action id="decided.example" act={() => openExample(trace.setup.protocol)} isMain />
           </p>
         )}
-        {state === 'running' && seen > 0 && <p>{t('check.decided.soFar', { count: seen })}</p>}
+        {state === 'running' && seen > 0 && <p>{t('decided.soFar', { count: seen })}</p>}
       </>
     );
   };
@@ -130,8 +130,8 @@ function Split({
   const t = useWords();
   return (
     <>
-      <h2>{t('check.decided.split')}</h2>
-      <p>{t('check.decided.split.why', { name: nameIn(trace, by), outcome })}</p>
+      <h2>{t('decided.split')}</h2>
+      <p>{t('decided.split.why', { name: nameIn(trace, by), outcome })}</p>
       <footer>
         <Otherwise {...{ entry, checker }} other={other} />
       </footer>
@@ -152,7 +152,7 @@ function Otherwise({ entry, other, decision, isMain = false, checker }: Otherwis
   const play = useOpenFinding(checker);
   if (!other?.run) return null;
   const { run } = other;
-  const id = 'check.decided.otherwise';
+  const id = 'decided.otherwise';
   const act = (): void => {
     const origin = { about: where.scenario, ...(decision && { point: run.steps - 1 }) };
     // A split has an alarm that tells its end.
@@ -161,7 +161,7 @@ function Otherwise({ entry, other, decision, isMain = false, checker }: Otherwis
     play({ found: otherRun(entry, decision, run, t), title: t(id), origin });
     stopWithNote(first, stepIndex(decision.step - 1), t(said('parting', { outcome: decision.outcome })));
   };
-  return <Action id={isMain ? 'check.decided.next' : id} {...{ act, isMain }} />;
+  return <Action id={isMain ? 'decided.next' : id} {...{ act, isMain }} />;
 }
 
 /** The run that ends otherwise, with notes that say where it parts, what it loses and why that is safe. */
@@ -189,7 +189,7 @@ export function useExample(checker: Checker): (protocol: string) => void {
     const subject = subjectOf(checker, protocol);
     const run = subject && usualRun(subject.entry, subject.model);
     if (subject === null || run === null) return;
-    play({ found: { ...replayOf(subject.entry, run), goal: {} }, title: t('check.decided.usual') });
+    play({ found: { ...replayOf(subject.entry, run), goal: {} }, title: t('decided.usual') });
     first.getState().pause();
     navigate(checkRoute(checkDialogs.decided));
   };
@@ -245,7 +245,7 @@ function Moment({ decision, subject, trace, checker }: MomentProps): JSX.Element
   };
   const save = (offer: Offer): void => {
     goThere();
-    const title = t('check.decided.otherwise.from');
+    const title = t('decided.otherwise.from');
     const others = other?.run ? [{ found: otherRun(entry, decision, other.run, t), title }] : [];
     // Preparing a link must not move a talk on.
     amendOrigin(page, { isAtDecision: wasThere, sequels: runsFor(others, checker, player.getState()) });
@@ -255,13 +255,13 @@ function Moment({ decision, subject, trace, checker }: MomentProps): JSX.Element
     <>
       <h2>{t(onlySentence(decision, trace))}</h2>
       {decision.outcome === 'kept' && <strong>{ownCheckText(entry, 'safe', t)}</strong>}
-      {asked && <p>{t('check.decided.request', { request: quoted(entry.dialect.writeRequest(asked.request)) })}</p>}
+      {asked && <p>{t('decided.request', { request: quoted(entry.dialect.writeRequest(asked.request)) })}</p>}
       <RunList rows={rows} names={trace.setup.processes.map(({ name }) => name)} isWhole />
       <small>
         {cardsText(entry, rows, t)} {signsText(entry, rows, t)}
       </small>
       <details className="checker-checked" open={!isPresenting}>
-        <summary>{t('check.decided.bounds', { count: bounds.length })}</summary>
+        <summary>{t('decided.bounds', { count: bounds.length })}</summary>
         <ul className="checker-small">
           {bounds.map((each) => (
             <li key={JSON.stringify(each)}>{t(limitsSentence({ model, bounds: each }, t))}</li>
@@ -276,7 +276,7 @@ function Moment({ decision, subject, trace, checker }: MomentProps): JSX.Element
         {offers.map((offer) => (
           <Action key={offer} id={`find.${offer}`} act={() => save(offer)} />
         ))}
-        <Action id="check.decided.go" act={goThere} isMain={!wasThere} />
+        <Action id="decided.go" act={goThere} isMain={!wasThere} />
       </footer>
     </>
   );

@@ -66,7 +66,7 @@ function examplesFor({ entry, world }: Run): readonly Completion[] {
     .map(({ example, help }) => ({ word: example, form: null, help }));
 }
 
-const expectation = { form: '', example: 'expect S1 up', help: 'command-box.help.expectStatus' };
+const expectation = { form: '', example: 'expect S1 up', help: 'verb-help.expectStatus' };
 
 /** A command that this moment allows: to stop the last process, or to let it run again. */
 export function commandNow(world: AnyWorld): string {

@@ -2,11 +2,12 @@ import { type JSX, useMemo, useState } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import { secondAt } from '../../../engine/story/reading';
 import type { Scene } from '../../../engine/story/telling';
+import { usePage } from '../../../state/page/use-page';
 import type { ToldRun } from '../../../state/player/story/told-run';
 import { usePlayer } from '../../../state/player/use-player';
+import { late } from '../../late/late';
 import { useScene, useStoryMeasures, useToldRun } from '../../layout/use-story';
 import { useAddOns } from '../add-ons';
-import { DecidedMarks } from './decided-marks';
 import { LaneWords } from './lane-words';
 import { hasAlarm, newBarLength } from './new-bars';
 import { PastTime } from './past-time';
@@ -21,6 +22,12 @@ export interface SharedTime extends Pick<ToldRun, 'reading' | 'chapters'> {
   readonly scene: Scene | null;
   readonly hasAlarm: boolean;
 }
+
+/** Only the checker finds a decision. The time line works without the marks, so a failed download shows no error. */
+const DecidedMarks = late(
+  async () => (await import('./decided-marks')).DecidedMarks,
+  () => null,
+);
 
 const hintSeconds = 10;
 
@@ -46,6 +53,7 @@ export function StoryTime({ shared, firstLabel }: StoryTimeProps): JSX.Element {
   const [left, right] = [layout.left, layout.right - (told.hasAlarm ? newBarLength : 0)];
   const scale = useMemo(() => timeScale(reading, [from, to], { left, right }), [reading, from, to, left, right]);
   const lanes = useLanes(scale, layout);
+  const hasDecision = usePage(({ decision }) => decision !== null);
   const t = useWords();
   // The first run says what the lanes are. The runs of the other first questions begin by saying how to read them.
   const entrance = usePlayer(({ scenario }) => scenario.parts.fields.entrance);
@@ -61,7 +69,7 @@ export function StoryTime({ shared, firstLabel }: StoryTimeProps): JSX.Element {
           scale={scale}
           layout={firstLabel ? { ...layout, firstLabel } : layout}
         />
-        <DecidedMarks {...lanes} />
+        {hasDecision && <DecidedMarks {...lanes} />}
       </PresentTime>
     </>
   );
