@@ -15,6 +15,7 @@ import { linkOf } from '../../src/engine/sharing/link';
 import { savedRunOf } from '../../src/engine/sharing/save-run';
 import { runFormats, writeRun } from '../../src/engine/trace-formats/write-run';
 import { packages } from '../../src/protocols/packages';
+import { addServer } from '../../src/state/player/acts/change-members';
 import type { Player, PlayerStore } from '../../src/state/player/contract';
 import { createPlayer } from '../../src/state/player/create-player';
 import { stillClock } from '../../src/state/player/player-fixture';
@@ -109,6 +110,27 @@ export async function makeForcedLink(): Promise<Samples['links']> {
   perform(player, 'restart S3', 'run 500ms', 'start S1 with voters S1', 'run 500ms');
   return { name: 'raft, forced voters', link: await linkTo(player), shows: showsOf(player.getState()) };
 }
+
+/** A server joins a cluster with a cut. */
+function withNewServer(): PlayerStore {
+  const scenario = known.scenarios.find(({ id }) => id === 'raft-healthy');
+  assert(scenario !== undefined, 'a released scenario stays');
+  const player = playerOf(scenario);
+  player.getState().toEnd();
+  perform(player, 'isolate S2');
+  assert(addServer(player), 'a server can join');
+  player.getState().toEnd();
+  perform(player, 'run 200ms');
+  return player;
+}
+
+export async function makeNewServerLink(): Promise<Samples['links']> {
+  const player = withNewServer();
+  return { name: 'raft, new server', link: await linkTo(player), shows: showsOf(player.getState()) };
+}
+
+export const makeNewServerFiles = (folder: string): readonly Samples['opened-files'][] =>
+  exportsOf('new-server', { ...withNewServer().getState(), title: 'New server' }, folder);
 
 export async function makeScenarioLinks(): Promise<readonly Samples['scenario-links'][]> {
   const links: Samples['scenario-links'][] = [];

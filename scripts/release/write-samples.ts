@@ -37,6 +37,8 @@ import {
   makeLossesFiles,
   makeLossesLink,
   makeNetworkFiles,
+  makeNewServerFiles,
+  makeNewServerLink,
   makeNoOpFiles,
   makeScenarioLinks,
 } from './make-runs';
@@ -67,6 +69,7 @@ export async function writeSamples(folder: string, commit: string): Promise<void
     ...makeNetworkFiles(folder),
     ...makeNoOpFiles(folder),
     ...makeLossesFiles(folder),
+    ...makeNewServerFiles(folder),
   ];
   write('opened-files', files);
   write('scenario-links', await makeScenarioLinks());
@@ -97,6 +100,7 @@ export async function writeSamples(folder: string, commit: string): Promise<void
       await makeLateClientsLink(),
       await makeLossesLink(),
       await makeForcedLink(),
+      await makeNewServerLink(),
       ...live.links,
     ]);
     return { callsAfterPage: [...gradebooks.calls, ...charts.calls], savedPages: await makeSavedPages(visit, folder) };

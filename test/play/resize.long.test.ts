@@ -43,9 +43,11 @@ beforeAll(() => {
   return () => vi.unstubAllGlobals();
 });
 
-it('stays between 3 and 9, and leads there from other sizes', () => {
-  expect([1, 3, 4, 9, 12].map((count) => nextSize(count, -1))).toEqual([null, null, 3, 8, 9]);
-  expect([1, 3, 8, 9, 12].map((count) => nextSize(count, 1))).toEqual([3, 4, 9, null, null]);
+it('stays between 3 and 9, or 2 and 9 for servers, and leads there from other sizes', () => {
+  const next = (of, way, counts) => counts.map((count) => nextSize({ of, count }, way));
+  expect(next('acceptors', -1, [1, 3, 4, 9, 12])).toEqual([null, null, 3, 8, 9]);
+  expect(next('acceptors', 1, [1, 3, 8, 9, 12])).toEqual([3, 4, 9, null, null]);
+  expect([...next('servers', -1, [2, 3]), ...next('servers', 1, [1, 2])]).toEqual([null, 2, 2, 3]);
 });
 
 it('is offered by every protocol but the sagas', () => {
@@ -66,7 +68,7 @@ it.each(scenarios)('gives $id a healthy cluster of every size, in the same varia
     sizing.switches?.map(({ isOn }) => isOn(setup)),
     setup.processes.filter(({ kind }) => kind === 'client').map(({ name }) => name),
   ];
-  for (let count = 3; count <= 9; count++) {
+  for (let count = sizing.sizeOf(cluster.setup).of === 'servers' ? 2 : 3; count <= 9; count++) {
     const { id, parts } = resizedCluster(cluster, { count });
     const text = frontMatterText(parts.fields) + [...parts.lines, 'expect request 1 ok'].join('\n');
     const read = readParts({ file: id, parts: sourceOf(id, text).parts }, entries);

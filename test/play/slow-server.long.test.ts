@@ -72,7 +72,7 @@ it.each(rafts)('lets one write topple a leader after Slow its disk: %s', (setup)
 it('returns to the timing of the setup with Restore all, in one sentence', () => {
   const changes = 'latency S1 S2 90ms; loss S2 S3 0%; slow S4 3x; run settled';
   const { getState } = clusterOf('timing: {latency: 10ms..20ms, loss: 1%}', changes);
-  expect(repairs(worldAtPlayhead(getState()))).toEqual([]);
+  expect(repairs(worldAtPlayhead(getState()), getState().entry.story)).toEqual([]);
   expect(toldAfter(getState, () => pressButton(getState(), 'restore'))).toEqual([
     'All links and disks have their normal speed again.',
   ]);

@@ -11,6 +11,7 @@ import type { Elections } from './elections';
 import type { ElectionPart, KeySentences } from './key-sentences';
 import type { LastRequest } from './last-request';
 import type { LogProgress } from './log-progress';
+import type { MemberChanges } from './member-changes';
 import type { Forgetting } from './model';
 import type { Proof } from './proof';
 import type { Receipts } from './receipt';
@@ -81,6 +82,7 @@ export interface Story<P extends ProtocolTypes> {
   verb?(process: Process<P>, world: World<P>): OwnVerb | null;
   /** What a client can have done to a process, also to a dead one. The menu behind "More" begins with these. */
   moreVerbs?(process: Process<P>, world: World<P>): readonly OwnVerb[];
+  readonly members?: MemberChanges<P>;
 }
 
 export interface PeriodName extends Sentence {
@@ -95,6 +97,8 @@ export interface OwnVerb {
   readonly command: string;
   /** What the page asks first. Then the answers give the commands. */
   readonly form?: VerbForm;
+  /** The process that the command takes out of the cluster. The click also stops it. */
+  readonly removes?: ProcessId;
 }
 
 /** A run that ends at the playhead. */

@@ -1,5 +1,5 @@
 import type { ProtocolEntry } from '../contract/entry';
-import type { SetupFields, Sizing } from '../contract/sizing';
+import type { ClusterSize, SetupFields, Sizing } from '../contract/sizing';
 import type { LanguageTag } from '../i18n/languages';
 import { assert } from '../kernel/assert';
 import type { ProtocolTypes } from '../kernel/protocol';
@@ -11,7 +11,7 @@ import { playablePart } from './playable-part';
 import type { ScenarioSource } from './registry';
 import { resizedId } from './resized-id';
 
-const [smallest, largest] = [3, 9];
+const largest = 9;
 const mostNonVoters = 9;
 
 /** The new cluster takes over what this does not name. */
@@ -25,11 +25,12 @@ export interface ClusterChange {
   readonly network?: NetworkChange;
 }
 
-const clampSize = (count: number): number => Math.max(smallest, Math.min(largest, count));
+/** People ask why two servers survive no failure, so they can try that. */
+const clampSize = ({ of, count }: ClusterSize): number => Math.max(of === 'servers' ? 2 : 3, Math.min(largest, count));
 
 /** The size to which − or + leads, also from outside their range. Null if there is none. */
-export function nextSize(count: number, way: -1 | 1): number | null {
-  const next = clampSize(count + way);
+export function nextSize({ of, count }: ClusterSize, way: -1 | 1): number | null {
+  const next = clampSize({ of, count: count + way });
   return Math.sign(next - count) === way ? next : null;
 }
 
@@ -91,7 +92,7 @@ function resizedFields({ entry, setup }: Cluster, sizing: Sizing<ProtocolTypes>,
   const { config, ...roles } = sizing.resized(entry.dialect.writeSetup(setup));
   return {
     ...roles,
-    ...(size && { [size.of]: change.count ?? clampSize(size.count) }),
+    ...(size && { [size.of]: change.count ?? clampSize(size) }),
     ...(nonVoters && extra > 0 && { [nonVoters.of]: extra }),
     config: { ...config, ...chosen, ...Object.fromEntries(turnedOn.map(({ key, value }) => [key, value])) },
   };

@@ -8,6 +8,7 @@ import { drawElection } from './explain/puzzles/draw-election';
 import { drawLogs } from './explain/puzzles/draw-logs';
 import { sizing } from './explain/sizing';
 import { faults } from './explain/story/faults';
+import { beforeJoins } from './explain/story/member-changes';
 import { ownRules } from './explain/story/own-rules';
 import { story } from './explain/story/story';
 import { withTermColours } from './explain/story/term-colours';
@@ -19,6 +20,7 @@ export const raftEntry: ProtocolEntry<Raft> = {
   ...withOwnRules({ story: withFaults(withTermColours(story), dialect, faults), portrait }, ownRules),
   dialect: withCode(dialect, raft),
   sizing,
+  beforeJoins,
   firstView: 'states',
   puzzles: { 'raft-election': drawElection, 'raft-logs': drawLogs },
   annotator: async () => (await import('./explain/annotator')).annotator,

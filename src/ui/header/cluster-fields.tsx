@@ -157,7 +157,7 @@ function Sizes({ size, choose, stepTo }: SizesProps): JSX.Element {
   };
   return (
     <Row label={t(`story.cluster.${size.of}`)} className="segments">
-      {step('fewer', '−', nextSize(size.count, -1))}
+      {step('fewer', '−', nextSize(size, -1))}
       {including([3, 4, 5, 7, 9], size.count).map((count) => (
         <button
           key={count}
@@ -171,7 +171,7 @@ function Sizes({ size, choose, stepTo }: SizesProps): JSX.Element {
           {count}
         </button>
       ))}
-      {step('more', '+', nextSize(size.count, 1))}
+      {step('more', '+', nextSize(size, 1))}
     </Row>
   );
 }

@@ -6,6 +6,7 @@ import { losses, networkOf, presets } from '../../../src/engine/runs/network';
 import { clusterOf, resizedCluster } from '../../../src/engine/runs/resized-cluster';
 import { worldAtPlayhead } from '../../../src/engine/runs/selectors';
 import { buttonsOf, pressButton } from '../../../src/state/player/acts/buttons';
+import { addServer, removeServer } from '../../../src/state/player/acts/change-members';
 import { createPlayer } from '../../../src/state/player/create-player';
 import { keepAlive } from '../../../src/state/player/playback/keep-alive';
 import { stillClock } from '../../../src/state/player/player-fixture';
@@ -38,8 +39,10 @@ export async function anyPlay(tabRun, seed) {
   for (let left = 1 + upTo(3); left > 0; left--) {
     const state = getState();
     const world = worldAtPlayhead(state.life ?? state);
-    const possible = moves.filter((move) => move !== goOnAlone || state.entry.protocol.withVoters !== undefined);
-    await dice.pick(possible)({ getState, state, world, process: dice.pick(world.processes), dice });
+    const possible = moves
+      .filter((move) => move !== goOnAlone || state.entry.protocol.withVoters !== undefined)
+      .filter((move) => move !== replaceServer || state.entry.story.members !== undefined);
+    await dice.pick(possible)({ player, getState, state, world, process: dice.pick(world.processes), dice });
     if (upTo(1) === 0) getState().toEnd();
     else stepOn(getState, upTo(20));
   }
@@ -52,7 +55,9 @@ function stepOn(getState, steps) {
 }
 
 function anyCluster(tabRun, dice) {
-  let source = resizedCluster(clusterOf(tabRun, entries), { count: dice.pick([3, 3, 4, 5]) });
+  const first = clusterOf(tabRun, entries);
+  const fewest = first.entry.sizing.sizeOf?.(first.setup).of === 'servers' ? 2 : 3;
+  let source = resizedCluster(first, { count: dice.pick([fewest, 3, 4, 5]) });
   for (let left = 1 + dice.upTo(2); left > 0; left--) {
     const cluster = clusterOf(source, entries);
     const network = dice.pick(networkChanges)(cluster, networkOf(cluster), dice);
@@ -115,6 +120,13 @@ function goOnAlone({ getState, state, world, dice }) {
   getState().act(stopped.map((process) => ({ type: 'start', process })));
 }
 
+function replaceServer({ player, state, world, process, dice }) {
+  const removal = state.entry.story.moreVerbs(process, world).find(({ removes }) => removes);
+  if (removal) removeServer(player, removal.command, removal.removes);
+  if (dice.upTo(1) === 0) player.getState().toEnd();
+  addServer(player);
+}
+
 /** A new kind of act needs a move here. */
 const moves = [
   pressAny,
@@ -151,6 +163,7 @@ const moves = [
     if (loss !== undefined) state.act(loss.acts);
   },
   goOnAlone,
+  replaceServer,
   chooseForMessage,
   chooseForMessage,
   ({ getState }) => {

@@ -14,10 +14,11 @@ import { forced } from './forced';
 import { forgotten } from './forgotten';
 import { foreseen } from './hindsight';
 import { measured } from './measure';
+import { members } from './members';
 import { falseSentences, toldSentences } from './told-sentences';
 import { winners } from './winners';
 
-const judges = { ...measured, ...foreseen, ...winners, ...forgotten, ...forced };
+const judges = { ...measured, ...foreseen, ...winners, ...forgotten, ...forced, ...members };
 
 /** The seeds for each tab. `ENSEMBLE_PLAYS=100..300` plays thousands of other runs. */
 const [first, last] = (process.env.ENSEMBLE_PLAYS ?? '1..8').split('..').map(Number);

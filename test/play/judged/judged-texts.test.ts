@@ -5,6 +5,7 @@ import { forced } from './forced';
 import { forgotten } from './forgotten';
 import { foreseen } from './hindsight';
 import { measured } from './measure';
+import { members } from './members';
 import { unjudged } from './unjudged';
 import { winners } from './winners';
 
@@ -30,7 +31,7 @@ const predicts =
   /\b(cannot(?! (know|see|tell))|will(?![^.]*\?)|in vain|nobody (wins|can)|(no \w+|none|neither) can|can (\w+ nothing|never)|stuck|blocked)\b/i;
 const needsJudge = ({ id, text }) => /^timeouts\.|\.won\./.test(id) || namesTime.test(text) || predicts.test(text);
 
-const judged = Object.keys({ ...measured, ...foreseen, ...winners, ...forgotten, ...forced });
+const judged = Object.keys({ ...measured, ...foreseen, ...winners, ...forgotten, ...forced, ...members });
 const excused = Object.values(unjudged).flat();
 
 it('a text with a time, a prediction, or the cause of a timeout or a win has a judge or an excuse', () => {

@@ -19,7 +19,7 @@ export function* outcomeOf(start: CrashStart, struck: Strike): Work<CrashOutcome
   const { entry, table } = start;
   const broken = yield* storyAfter(struck, entry);
   const asked = needsNextRequest(table, roleOf(struck.point)) ? withRequest(broken, entry) : null;
-  const next = asked ?? repairs(broken.head.world).reduce(withAct, broken);
+  const next = asked ?? repairs(broken.head.world, entry.story).reduce(withAct, broken);
   const { trace: later } = yield* runToRest(next, entry, crashPointRules(next));
   const repair = struck.point.fault === 'cut' ? 'heal' : 'restart';
   const outcome: CrashOutcome = {

@@ -57,7 +57,7 @@ export const plainExercise = (run: LiveRun): LiveExercise | null =>
 /** A blocked run goes on only after a repair. */
 function exerciseAfterRepair(run: LiveRun): LiveExercise | null {
   const { entry, past } = run;
-  const acts = repairs(past.head.world);
+  const acts = repairs(past.head.world, entry.story);
   const names = acts.flatMap((act) => (act.type === 'start' ? nameIn(past, act.process) : []));
   const deeds: readonly Deed[] = [
     ...(acts.some(({ type }) => type === 'heal') ? [{ command: 'heal', says: sentence('live.heal') }] : []),

@@ -12,6 +12,11 @@ export const symptoms: readonly Symptom[] = [
     'zh-CN': '已经移除的成员不停发起选举，干扰集群。',
   },
   {
+    runs: ['raft-replace-server'],
+    en: 'A member has failed permanently. An operator wants to swap the broken node for a new machine without downtime.',
+    'zh-CN': '一个节点彻底坏了，管理员想不停机更换故障节点。',
+  },
+  {
     runs: ['raft-empty-voter', 'raft-new-server'],
     en: 'Writes hang after you add a member.',
     'zh-CN': '添加新成员后，写入卡住。',

@@ -92,7 +92,7 @@ export function acted(state: PlayerState, acts: readonly Act<ProtocolTypes>[]): 
   });
 }
 
-function demonstrated(state: PlayerState, continued: (past: AnyTrace) => AnyTrace | null, name: string): Deed {
+export function demonstrated(state: PlayerState, continued: (past: AnyTrace) => AnyTrace | null, name: string): Deed {
   const past = upToPlayhead(state);
   const trace = continued(past);
   if (trace === null) return refused({ kind: 'error', id: 'logs.notShown', values: {} });

@@ -1,18 +1,16 @@
 import type { JoinRefusal } from '../../../engine/contract/joining';
 import type { ProcessId } from '../../../engine/kernel/ids';
-import { rewind } from '../../../engine/kernel/run';
 import { nameIn } from '../../../engine/kernel/world';
-import type { MadeRun } from '../../../engine/runs/made-run';
 import type { Registry } from '../../../engine/runs/registry';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { instantOf, lastStep, stepAt } from '../../../engine/runs/timeline';
 import { type Host, withClient } from '../../../engine/runs/with-client';
-import { withTrace } from '../branches/branches';
-import type { AddedClient, Player, PlayerState } from '../contract';
+import type { AddedClient, Player } from '../contract';
 import type { Store } from '../playback/transport';
 import { acted } from './acting';
 import { remembering } from './history';
 import { notLoaded } from './not-loaded';
+import { shownRun } from './shown-run';
 
 const noClients: JoinRefusal = { ok: false, reason: { id: 'refused.noClients', values: {} }, offersCluster: true };
 
@@ -57,12 +55,4 @@ function join({ get, set }: Store, host: Host, server: ProcessId | null): AddedC
   set({ ...run, ...changes, ...remembering(before, `start ${nameIn(trace, client)}`), selection: null });
   if (!before.isWorkbench && get().step < lastStep(currentTrace(get()))) get().play();
   return { ok: true, client };
-}
-
-/** The run with the time that has passed on the stage since its end. */
-function shownRun(state: PlayerState): MadeRun {
-  if (state.life === null) return state;
-  const { step, playhead } = state.life;
-  const branches = withTrace(state.branches, state.branch, rewind(currentTrace(state.life), step));
-  return { ...state, branches, step, playhead };
 }

@@ -1,4 +1,5 @@
-import type { Buttons, UsualRequest } from '../../../engine/contract/buttons';
+import type { UsualRequest } from '../../../engine/contract/buttons';
+import type { Story } from '../../../engine/contract/story';
 import type { Act } from '../../../engine/kernel/act';
 import type { ProcessId } from '../../../engine/kernel/ids';
 import { oncePer } from '../../../engine/kernel/once-per';
@@ -34,11 +35,10 @@ const none: readonly ActButton[] = [];
 
 /** The buttons at the moment at which an act would happen. The same world gives the same list, so a component can select it. */
 export const buttonsOf = oncePer((state: PlayerState): readonly ActButton[] => {
-  const { buttons } = state.entry.story;
-  if (buttons === undefined) return none;
+  const { story } = state.entry;
   const world = worldAtPlayhead(state.life ?? state);
-  const plain = buttonsIn(buttons)(world)(chosenServer(state, world));
-  const star = starPoint(state);
+  const plain = buttonsIn(story)(world)(chosenServer(state, world));
+  const star = plain === none ? null : starPoint(state);
   return star === null ? plain : withStar(star)(plain);
 });
 
@@ -52,18 +52,20 @@ export function pressButton(state: Player, id: ButtonId): boolean {
   return effect.type === 'acts' ? state.act(effect.acts) : state.command(effect.command);
 }
 
-const buttonsIn = oncePer((buttons: Buttons<ProtocolTypes>) =>
+const buttonsIn = oncePer((story: Story<ProtocolTypes>) =>
   oncePer((world: AnyWorld) => {
     const lists = new Map<ProcessId | null, readonly ActButton[]>();
     return (server: ProcessId | null): readonly ActButton[] => {
-      const list = lists.get(server) ?? listButtons(buttons, world, server);
+      const list = lists.get(server) ?? listButtons(story, world, server);
       lists.set(server, list);
       return list;
     };
   }),
 );
 
-function listButtons(buttons: Buttons<ProtocolTypes>, world: AnyWorld, server: ProcessId | null): readonly ActButton[] {
+function listButtons(story: Story<ProtocolTypes>, world: AnyWorld, server: ProcessId | null): readonly ActButton[] {
+  const { buttons } = story;
+  if (buttons === undefined) return none;
   const named = buttons.leader(world);
   const leader = named !== null && isRunning(processOf(world, named)) ? named : null;
   const role = buttons.role(world);
@@ -76,7 +78,7 @@ function listButtons(buttons: Buttons<ProtocolTypes>, world: AnyWorld, server: P
     { id: 'kill', name: say('kill', { role }), effect: kill },
     requestButton('write', buttons.requestName, stopped ?? buttons.request(world, server)),
     { id: 'split', name: say('split'), effect: split(world, buttons.minority(world, leader)) },
-    { id: 'restore', name: say('restore'), effect: restore(world) },
+    { id: 'restore', name: say('restore'), effect: restore(world, story) },
     ...(buttons.read ? [requestButton('read', say('read'), stopped ?? buttons.read(world, server))] : []),
   ];
 }
@@ -108,8 +110,8 @@ function split(world: AnyWorld, minority: readonly ProcessId[]): ActButton['effe
   return groups.some((group) => group.length === 0) ? disabled('alone') : acting([{ type: 'partition', groups }]);
 }
 
-function restore(world: AnyWorld): ActButton['effect'] {
-  const acts = [...timingResets(world), ...repairs(world)];
+function restore(world: AnyWorld, story: Story<ProtocolTypes>): ActButton['effect'] {
+  const acts = [...timingResets(world), ...repairs(world, story)];
   return acts.length === 0 ? disabled('nothingBroken') : acting(acts);
 }
 

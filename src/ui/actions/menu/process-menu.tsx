@@ -14,6 +14,7 @@ import { BenchSections } from './bench-sections';
 import { goingOn } from './going-on';
 import type { AnyAct } from './menu-items';
 import { MenuRows } from './menu-rows';
+import { OwnItems } from './own-items';
 import { clockItems, firingItems, forgetActs, lifeItems, moveActs, peerItems, plainDiskItems } from './process-items';
 import { VariableList } from './variable-list';
 import './process-menu.css';
@@ -91,12 +92,7 @@ export function ProcessMenu({ process, world, variables, anchor, perform, close 
       <section className="process-menu">
         <h2>{name}</h2>
         {variables && <VariableList variables={variables} isOnDisk={!isRunning(process)} />}
-        {story.moreVerbs?.(process, world).map(({ says, did, command }) => (
-          <button key={command} type="button" onClick={() => perform(command, t(did))} data-menu-item={says.id}>
-            {t(says)}
-            <code aria-hidden="true">{command}</code>
-          </button>
-        ))}
+        <OwnItems verbs={story.moreVerbs?.(process, world) ?? []} perform={perform} close={close} />
         {goOn?.refusal === null && (
           <button type="button" onClick={() => perform(goOn.acts, t('menu.goOn.did'))} data-menu-item="goOn">
             {t('menu.goOn')}

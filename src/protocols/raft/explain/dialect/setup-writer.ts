@@ -14,8 +14,10 @@ export function writeSetup({ config, processes, start, seed, timing, rulesOff }:
     const terms = Array.from(slice(log.entries), (entry) => entry.term);
     return [[name, { term, votedFor: votedFor === null ? 'nobody' : `S${votedFor}`, log: terms }] as const];
   });
+  const later = processes.flatMap(({ name, waitsBeside }) => (waitsBeside ? [[name, `S${waitsBeside}`] as const] : []));
   return {
     ...{ servers: members.voters.length, learners: members.learners.length, spares: processes.length - known },
+    ...(later.length === 0 ? {} : { later: Object.fromEntries(later) }),
     ...(disks.length === 0 ? {} : { disks: Object.fromEntries(disks) }),
     ...{ start, seed, timing: writeTiming(timing) },
     config: writeSettings(settings, { ...config, snapshotAfter: config.snapshotAfter ?? 0, noOp: config.noOp ?? true }),

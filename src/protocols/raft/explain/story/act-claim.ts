@@ -5,7 +5,7 @@ import type { Facts } from '../../../../engine/kernel/protocol';
 import { rewind, worldAt } from '../../../../engine/kernel/run';
 import type { Step } from '../../../../engine/kernel/trace';
 import { slice } from '../../../../engine/kernel/vector';
-import { isRunning, nameIn, processOf, type World } from '../../../../engine/kernel/world';
+import { isRunning, nameIn, type ProcessSetup, processOf, type World } from '../../../../engine/kernel/world';
 import { actClaims } from '../../../shared/act-claims';
 import { toldLoss } from '../../../shared/forgotten';
 import { isFirstStart } from '../../../shared/is-first-start';
@@ -20,6 +20,7 @@ import { shortRequest } from './entry-name';
 import { toldForced } from './forced-list';
 import { had } from './forgotten';
 import type { Claim } from './kinds';
+import { isRemoved, waitingIn } from './member-changes';
 import { areEnough, haveSameVoters, isUp, overviewOf, reachesMajority } from './overview';
 import { requestClaim } from './request-claims';
 import { amongVoters, fixedTimeout, say, saying } from './say';
@@ -53,6 +54,13 @@ export function actClaim(
 /** The parts of the claim that only Raft knows. */
 function meaningOf(change: Change, act: Act<Raft>, { says, because }: Claim): Partial<Claim> {
   const { world } = change;
+  if (act.type === 'crash' && isRemoved(world, act.process) && !leaders(change.before()).includes(act.process))
+    return {
+      ...saying('stopsRemoved', act.process, says.values),
+      ...{ because: unusual(say('because.stopsRemoved')), chapter: say('chapter.members') },
+    };
+  if (act.type === 'start' && world.setup.processes.some(isLate) && waitingIn(change.before()).includes(act.process))
+    return { because: unusual(say('because.newServer')), chapter: say('chapter.members') };
   switch (act.type) {
     case 'crash':
     case 'die':
@@ -73,6 +81,8 @@ function meaningOf(change: Change, act: Act<Raft>, { says, because }: Claim): Pa
       return {};
   }
 }
+
+const isLate = ({ waitsBeside }: ProcessSetup<Raft>): boolean => waitsBeside !== undefined;
 
 /** The worlds before and after a step. Most acts do not need the first one, which takes long to compute. */
 interface Change {

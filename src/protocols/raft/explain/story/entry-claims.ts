@@ -11,7 +11,7 @@ import { about } from '../../../shared/story';
 import { unawaitedFar } from '../../../shared/timing-claim';
 import { isWrite } from '../../model/commands';
 import { agreeAt, entryAt, type Log, lastIndex, newestMembership, termAt } from '../../model/log';
-import { everyone, votersOf } from '../../model/members';
+import { everyone, isMajority, votersOf } from '../../model/members';
 import type { Raft, RaftRequest, RaftResult } from '../../model/state';
 import { contextOf, leaderOf, membersOf, type Server, stableOf, stateOf } from '../cluster';
 import { entryName, entryOn, shortened, shortRequest } from './entry-name';
@@ -20,7 +20,7 @@ import { whyMaybeCommitted } from './first-disks';
 import { inheritedWrite } from './inherited-write';
 import type { Claim } from './kinds';
 import { lostWrites } from './lost-writes';
-import { allDisksWith, areEnough, disksWith, isSafe, isUp, overviewOf } from './overview';
+import { allDisksWith, areEnough, areLinked, disksWith, isSafe, isUp, overviewOf } from './overview';
 import { conflictsOf } from './repair-claims';
 import { claimOf, ruleOff, say } from './say';
 import { sessionClaim } from './session-claims';
@@ -191,13 +191,21 @@ export function membersCommitted({ past, step, world, actor }: Event, index: num
   return newestMembership(context.stable.log).index > context.commitIndex
     ? toldMembers(world, actor)
     : claimOf('membersCommitted', null, changeBy(world, actor), {
-        because:
-          votersOf(membersOf(world, actor)).join() === String(actor)
+        because: lacksOldMajority(world, actor, context.stable.log)
+          ? unusual(say('because.withoutOldMajority'))
+          : votersOf(membersOf(world, actor)).join() === String(actor)
             ? say('because.aloneListed', { name: nameIn(world, actor) })
             : unlessOff(world, 'nextChange'),
         about: about(actor),
         next: aboutRemoved(world),
       });
+}
+
+/** Whether the voters from before the newest list have not stored it, and cannot. etcd uses a list only once it is committed. */
+function lacksOldMajority(world: World<Raft>, leader: ProcessId, log: Log): boolean {
+  const old = log.memberships.at(-2)?.members;
+  const stored = allDisksWith(world, log, newestMembership(log).index);
+  return old !== undefined && !isMajority(old, (id) => stored.includes(id) || areLinked(world, leader, id));
 }
 
 /** The request that a step has answered last. A snapshot can hide its entry, and a lost one is in no log. */

@@ -52,6 +52,7 @@ export const claimKinds = [
   'forced',
   'goesOn',
   'twoClusters',
+  'stopsRemoved',
   'noneUp',
   'tooFew',
   'unansweredRead',

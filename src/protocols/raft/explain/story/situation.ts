@@ -20,6 +20,7 @@ import { unlessOff } from './event';
 import { twoClusters } from './forced-list';
 import { ifErased } from './if-erased';
 import type { Claim } from './kinds';
+import { isRemoved, waitingIn } from './member-changes';
 import { ifWritten, whyEntryWaits } from './next-write';
 import {
   allDisksWith,
@@ -41,7 +42,9 @@ import { isListDue, showsLists, whomMissed } from './two-lists';
 
 /** What keeps the servers from going on. The first of these claims tells the most. */
 export function situationIn(world: World<Raft>): readonly Claim[] {
-  const isStarting = world.setup.start === 'all' && world.processes.some(({ incarnation }) => incarnation === 0);
+  const isStarting =
+    world.setup.start === 'all' &&
+    world.processes.some(({ id, incarnation }) => incarnation === 0 && !waitingIn(world).includes(id));
   if (isStarting || isListDue(world)) return [];
   const found =
     twoClusters(world) ??
@@ -302,7 +305,9 @@ export function aboutRemoved(world: World<Raft>): WhatIf | null {
 /** What would help: mend the network, or start a server. */
 export function remedy(world: World<Raft>): WhatIf | null {
   if (hasCutLink(world)) return { asks: { id: 'story.ask.heals', values: {} }, commands: ['heal'] };
-  const down = world.processes.find((server) => !isRunning(server));
+  const down = world.processes.find(
+    (server) => !isRunning(server) && !isRemoved(world, server.id) && !waitingIn(world).includes(server.id),
+  );
   const name = down === undefined ? null : nameIn(world, down.id);
   return name === null ? null : { asks: { id: 'story.ask.starts', values: { name } }, commands: [`start ${name}`] };
 }

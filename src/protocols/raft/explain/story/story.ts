@@ -11,6 +11,7 @@ import { face, ring } from './face';
 import { fields } from './fields';
 import { electionPart, keySentences } from './key-sentences';
 import { logs } from './logs';
+import { members as memberChanges } from './member-changes';
 import { overviewOf } from './overview';
 import { place } from './place';
 import { receipts } from './receipts';
@@ -22,6 +23,7 @@ import { tokens } from './tokens';
 /** Tells runs of Raft. */
 export const story: Story<Raft> = {
   buttons,
+  members: memberChanges,
   receipts,
   face,
   ring,
@@ -78,7 +80,10 @@ export const story: Story<Raft> = {
       ...(everyone(members).includes(id) && voters.some((other) => other !== id) ? ['remove'] : []),
       ...(voters.includes(id) && id !== leader.id ? ['transfer'] : []),
     ];
-    return verbs.map((verb) => verbOf(verb, name, `${asked} ${verb} ${name}`));
+    return verbs.map((verb) => ({
+      ...verbOf(verb, name, `${asked} ${verb} ${name}`),
+      ...(verb === 'remove' && { removes: id }),
+    }));
   },
 };
 

@@ -1,6 +1,17 @@
-import { membersIn } from '../../model/log';
+import { isRunning } from '../../../../engine/kernel/world';
+import { lastIndex, membersIn } from '../../model/log';
 import { everyone, isJoint } from '../../model/members';
-import { contextOf, hasVote, knownBy, leadersIn, membersNow, named, type RaftWorld, votersIn } from './observed';
+import {
+  contextOf,
+  hasVote,
+  isCutFrom,
+  knownBy,
+  leadersIn,
+  membersNow,
+  named,
+  type RaftWorld,
+  votersIn,
+} from './observed';
 import { inWorld, type Truth } from './truths';
 
 const jointListsIn = ({ processes }: RaftWorld) =>
@@ -12,6 +23,22 @@ export const memberTruths: Readonly<Record<string, Truth>> = {
     world.processes.some(
       ({ id }) => (name === undefined || named(world, name)?.id === id) && membersNow(world, id).outgoing.length > 0,
     ),
+  ),
+  'raft.story.claim.stopsRemoved': inWorld((world, { name }) => !isRunning(named(world, name))),
+  'raft.story.because.stopsRemoved': inWorld((world, { name }) => !hasVote(world, named(world, name)?.id)),
+  'raft.story.because.newServer': inWorld((world, { name }) => {
+    const server = named(world, name);
+    return server !== undefined && lastIndex(server.disk.stable.log) === 0 && !hasVote(world, server.id);
+  }),
+  'raft.story.because.withoutOldMajority': inWorld((world) =>
+    leadersIn(world).some(({ self, stable }) => {
+      const { voters = [], outgoing = [] } = stable.log.memberships.at(-2)?.members ?? {};
+      const isThere = (id: number): boolean =>
+        named(world, `S${id}`)?.status === 'up' &&
+        !isCutFrom(world, `S${self}`, `S${id}`) &&
+        !isCutFrom(world, `S${id}`, `S${self}`);
+      return [voters, outgoing].some((ids) => ids.length > 0 && 2 * ids.filter(isThere).length <= ids.length);
+    }),
   ),
   'raft.story.because.leadsJoint': inWorld((world) => membersNow(world).outgoing.length > 0),
   'raft.story.because.stepsDown.left': inWorld((world, { name }) => {

@@ -1,0 +1,69 @@
+import type { BeforeJoins } from '../../../../engine/contract/joining';
+import type { MemberChanges, NewServer } from '../../../../engine/contract/member-changes';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import type { Trace } from '../../../../engine/kernel/trace';
+import { toArray } from '../../../../engine/kernel/vector';
+import { nameIn, type World } from '../../../../engine/kernel/world';
+import { isRecord } from '../../../shared/fields';
+import { everyone } from '../../model/members';
+import type { Raft } from '../../model/state';
+import { most } from '../dialect/setup-reader';
+import { isUp, overviewOf } from './overview';
+import { say } from './say';
+
+type Fields = NewServer['fields'];
+
+export const members: MemberChanges<Raft> = { newServer, isRemoved };
+
+/** The last request about this server has removed it, and the cluster no longer counts it. */
+export function isRemoved(world: World<Raft>, id: ProcessId): boolean {
+  if (everyone(overviewOf(world).members).includes(id)) return false;
+  const changes = toArray(world.requests).flatMap(({ request }) => (request.type === 'change' ? request.changes : []));
+  return changes.findLast((change) => change.id === id)?.type === 'leave';
+}
+
+/** The servers that start only by an act, and have not done so yet. */
+export const waitingIn = ({ processes, setup }: World<Raft>): readonly ProcessId[] =>
+  setup.processes.flatMap(({ id, waitsBeside }, i) =>
+    waitsBeside !== undefined && processes[i]?.incarnation === 0 ? id : [],
+  );
+
+const laterIn = ({ later }: Fields): Fields => (isRecord(later) ? later : {});
+const sparesIn = ({ setup }: World<Raft>): number => setup.processes.length - everyone(setup.config.members).length;
+
+/** It comes last, so that all ids stay, and it stands on the side of the leader. */
+function newServer(fields: Fields, world: World<Raft>): NewServer | null {
+  const { leader } = overviewOf(world);
+  const { processes, code } = world.setup;
+  if (leader === null || code !== undefined || !isUp(world.processes.find(({ id }) => id === leader.id))) return null;
+  const asked = nameIn(world, leader.id);
+  const called = (name: string) => ({ says: say('verb.addServer'), name, command: `${asked} add ${name}` });
+  // The user has gone back to a moment before this server started.
+  const [waiting] = waitingIn(world);
+  if (waiting !== undefined) return { ...called(nameIn(world, waiting)), fields };
+  const spares = sparesIn(world) + 1;
+  if (spares > most.spares || processes.length >= most.servers) return null;
+  const name = `S${processes.length + 1}`;
+  const beside = processes.find(({ id }) => id === leader.id)?.waitsBeside ?? leader.id;
+  const later = { ...laterIn(fields), [name]: nameIn(world, beside) };
+  return { ...called(name), fields: { ...fields, spares: String(spares), later } };
+}
+
+/** Takes back what `newServer` has added for the servers that have not started in this run. Null if there are none. */
+export function beforeJoins(fields: Fields, { head: { world } }: Trace<Raft>): BeforeJoins<Raft> | null {
+  const waiting = waitingIn(world);
+  const { processes } = world.setup;
+  const gone = processes.slice(processes.findLastIndex(({ id }) => !waiting.includes(id)) + 1).map(({ name }) => name);
+  if (gone.length === 0) return null;
+  const { later: _later, spares: _spares, ...rest } = fields;
+  const kept = Object.entries(laterIn(fields)).filter(([name]) => !gone.includes(name));
+  const spares = sparesIn(world) - gone.length;
+  return {
+    fields: {
+      ...rest,
+      ...(spares > 0 && { spares: String(spares) }),
+      ...(kept.length > 0 && { later: Object.fromEntries(kept) }),
+    },
+    request: (same) => same,
+  };
+}
