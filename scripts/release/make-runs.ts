@@ -15,7 +15,7 @@ import { linkOf } from '../../src/engine/sharing/link';
 import { savedRunOf } from '../../src/engine/sharing/save-run';
 import { runFormats, writeRun } from '../../src/engine/trace-formats/write-run';
 import { packages } from '../../src/protocols/packages';
-import { addServer } from '../../src/state/player/acts/change-members';
+import { addServer } from '../../src/state/page/change-members';
 import type { Player, PlayerStore } from '../../src/state/player/contract';
 import { createPlayer } from '../../src/state/player/create-player';
 import { stillClock } from '../../src/state/player/player-fixture';

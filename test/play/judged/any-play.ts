@@ -5,8 +5,8 @@ import { listPoints, loadCrashTable } from '../../../src/engine/runs/crash-point
 import { losses, networkOf, presets } from '../../../src/engine/runs/network';
 import { clusterOf, resizedCluster } from '../../../src/engine/runs/resized-cluster';
 import { worldAtPlayhead } from '../../../src/engine/runs/selectors';
+import { addServer, removeServer } from '../../../src/state/page/change-members';
 import { buttonsOf, pressButton } from '../../../src/state/player/acts/buttons';
-import { addServer, removeServer } from '../../../src/state/player/acts/change-members';
 import { createPlayer } from '../../../src/state/player/create-player';
 import { keepAlive } from '../../../src/state/player/playback/keep-alive';
 import { stillClock } from '../../../src/state/player/player-fixture';

@@ -1,7 +1,7 @@
 import type { JSX } from 'react';
 import type { OwnVerb } from '../../../engine/contract/story';
 import { useWords } from '../../../engine/i18n/use-words';
-import { addServer, newServerIn, removeServer } from '../../../state/player/acts/change-members';
+import { addServer, newServerIn, removeServer } from '../../../state/page/change-members';
 import { usePlayerStore } from '../../../state/player/use-player';
 
 interface OwnItemsProps {
