@@ -106,7 +106,7 @@ it.each([
   const { player, after, said } = cluster(2);
   after(fault);
   after(command ?? (() => addServer(player)));
-  expect(said()).toContain('etcd would need the old majority');
+  expect(said()).toContain('etcd would not commit without the old majority');
 });
 
 it.each([

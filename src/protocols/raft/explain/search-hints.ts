@@ -28,6 +28,7 @@ export const searchHints: SearchHints = {
     'run:raft-no-empty-entry': 'commitIndex does not advance after an election, stuck',
     'run:raft-pre-vote': 'election storm, disruptive server, flapping, 选举风暴',
     'run:raft-remove-server': 'membership change',
+    'run:raft-replace-server': 'replace a failed etcd member, replace a dead node, 替换节点',
     'run:raft-replication': 'commitIndex, matchIndex',
     'run:raft-retry': 'exactly once, client session, 客户端会话',
     'run:raft-snapshot': 'InstallSnapshot',

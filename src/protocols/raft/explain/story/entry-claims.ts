@@ -203,6 +203,8 @@ export function membersCommitted({ past, step, world, actor }: Event, index: num
 
 /** Whether the voters from before the newest list have not stored it, and cannot. etcd uses a list only once it is committed. */
 function lacksOldMajority(world: World<Raft>, leader: ProcessId, log: Log): boolean {
+  // With a rule off, the run does not follow the dissertation either.
+  if (world.setup.rulesOff.length > 0) return false;
   const old = log.memberships.at(-2)?.members;
   const stored = allDisksWith(world, log, newestMembership(log).index);
   return old !== undefined && !isMajority(old, (id) => stored.includes(id) || areLinked(world, leader, id));

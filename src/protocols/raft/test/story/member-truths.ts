@@ -1,3 +1,4 @@
+import { toArray } from '../../../../engine/kernel/vector';
 import { isRunning } from '../../../../engine/kernel/world';
 import { lastIndex, membersIn } from '../../model/log';
 import { everyone, isJoint } from '../../model/members';
@@ -25,7 +26,13 @@ export const memberTruths: Readonly<Record<string, Truth>> = {
     ),
   ),
   'raft.story.claim.stopsRemoved': inWorld((world, { name }) => !isRunning(named(world, name))),
-  'raft.story.because.stopsRemoved': inWorld((world, { name }) => !hasVote(world, named(world, name)?.id)),
+  'raft.story.because.stopsRemoved': inWorld((world, { name }) =>
+    toArray(world.requests).some(
+      ({ request }) =>
+        request.type === 'change' &&
+        request.changes.some(({ type, id }) => type === 'leave' && id === named(world, name)?.id),
+    ),
+  ),
   'raft.story.because.newServer': inWorld((world, { name }) => {
     const server = named(world, name);
     return server !== undefined && lastIndex(server.disk.stable.log) === 0 && !hasVote(world, server.id);
