@@ -75,7 +75,9 @@ function wrongCards({ past, run }: Moment, known: number): readonly string[] {
   if (world.setup.rulesOff.length > 0 || hasForgotten(past)) return [];
   const cards = world.processes.map((server) => story.place(server, world));
   const leaders = cards.filter(({ role }) => role === 'leads').length;
+  // A server with a forced list can replace an entry that was really committed.
   const final = run.head.world.processes
+    .filter(({ disk }) => disk.voters === null)
     .filter(isRunning)
     .map(({ state }) => state.context)
     .toSorted((a, b) => b.commitIndex - a.commitIndex)[0];
