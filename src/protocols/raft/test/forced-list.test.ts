@@ -75,7 +75,22 @@ describe('the story of a forced list', () => {
 
   it('says that old servers erase the writes of the survivor, and that etcd would reject them', () => {
     const lines = told(erased).join('\n');
-    expect(lines).toMatch(/S3 no longer leads.*can now erase writes of S3.*erased entries of S3\. etcd would reject/s);
+    expect(lines).toMatch(/S3 no longer leads.*can now erase writes of S3.*etcd would reject, have erased entries/s);
+  });
+
+  describe('if the old servers elect a leader in the same term', () => {
+    const sameTerm = `${alone}S3 set x 2\nrun settled\nstart S1 S2\nrun until S1 leader\nrun 5ms\n`;
+
+    it('does not call an entry replaced that the survivor keeps', () => {
+      const lines = told(`${sameTerm}run 1s`).join('\n');
+      expect(lines).toContain('Two different entries have index 3 and term 2.');
+      expect(lines).not.toContain('replaced');
+    });
+
+    it('does not rule out a write of that leader', () => {
+      const trace = played(`${sameTerm}S1 set x 3`);
+      expect(story.receipts.truth(trace, toArray(trace.head.world.requests).at(-1)).fate).toBeNull();
+    });
   });
 
   it.each([

@@ -54,6 +54,10 @@ function fateOf(past: Past<Raft>, asked: ClientRequest<Raft>, entry: Placed): Fa
   if (entry.index <= log.base.index)
     return past.violations.length > 0 ? null : { type: commit ? 'tookEffect' : 'dropped' };
   if (hasEntry(log, entry)) return commit || index >= entry.index ? { type: 'tookEffect' } : null;
+  // Once the logs have forked, a commit elsewhere does not stop the leader that has this entry.
+  const leading = overviewOf(world).leader?.context.stable.log;
+  if (past.violations.length > 0 && leading !== undefined && hasEntry(leading, entry))
+    return commit && { type: 'tookEffect' };
   // The terms in a log never decrease, so no log can have it after a newer entry.
   const isRuledOut = isLeaders || index >= entry.index || Number(termAt(log, index)) > entry.term;
   if (isRuledOut || !hasCopy(world, entry)) return ruledOut(world, (server) => hasEntry(stableOf(server).log, entry));
