@@ -179,6 +179,7 @@ function fateOf(past: Past<Raft>, broken: Broken): 'lost' | 'replaced' | null {
   const logs = world.processes.map((server) => stableOf(server).log);
   if (!isSent && [...logs, ...world.processes.map(({ disk }) => disk.stable.log)].every(lacks)) return 'lost';
   const log = overviewOf(world).leader?.context.stable.log;
-  // A follower keeps an entry if the leader's has the same index and term.
-  return log !== undefined && lacks(log) && ![null, term].includes(termAt(log, index)) ? 'replaced' : null;
+  if (log === undefined || !lacks(log) || termAt(log, index) === null) return null;
+  // A follower keeps an entry if the leader's has the same index and term. Only a lost write shows that they differ.
+  return termAt(log, index) !== term || writeIn(command) !== null ? 'replaced' : null;
 }

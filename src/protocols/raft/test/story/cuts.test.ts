@@ -5,6 +5,7 @@ import { actTruths } from './act-truths';
 import { erasedTruths } from './erased-truths';
 import { forcedTruths } from './forced-truths';
 import { futileTruths } from './futile-truths';
+import { memberTruths } from './member-truths';
 import { newcomerTruths } from './newcomer-truths';
 import { oneWayTruths } from './one-way-truths';
 import { sessionTruths } from './session-truths';
@@ -31,6 +32,7 @@ describe('the story of Raft', () => {
       ...oneWayTruths,
       ...actTruths,
       ...forcedTruths,
+      ...memberTruths,
     });
     expect(claimKinds.filter((kind) => !checked.includes(`raft.story.claim.${kind}`))).toEqual([]);
   });
