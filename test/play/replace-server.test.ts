@@ -62,6 +62,19 @@ it('replaces a dead server while writes go on, and a saved run keeps the new one
   expect(asBegun(state()).scenario.parts.fields).toEqual(known.scenarios[0].parts.fields);
 });
 
+it('calls a dead server removed once it is, and draws no wire to it', () => {
+  const { player, state, after, trace } = cluster(3);
+  const shown = () => {
+    const { world } = trace().head;
+    const { story } = state().entry;
+    return [story.stoppedFace(world.processes[2], world)?.title.id, story.follows(world.processes[2].earlier, world)];
+  };
+  after('die S3');
+  expect(shown()).toEqual([undefined, 1]);
+  after(() => removeServer(player, 'S1 remove S3', 3));
+  expect(shown()).toEqual(['raft.story.face.removed', null]);
+});
+
 it('takes a new server back with one Undo', () => {
   const { player, state, after, statuses } = cluster(3);
   after(() => addServer(player));

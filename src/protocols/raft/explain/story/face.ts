@@ -1,11 +1,12 @@
 import type { Ring } from '../../../../engine/contract/ring';
-import type { Face, Place } from '../../../../engine/contract/story';
+import { type Face, lifeOf, type Place } from '../../../../engine/contract/story';
 import { nameIn, positionOf, processOf, type World } from '../../../../engine/kernel/world';
 import { ringOf } from '../../../shared/ring';
 import { voteToken } from '../../../shared/story';
 import { isVoter } from '../../model/members';
 import type { Raft } from '../../model/state';
 import { contextOf, membersOf, type Server, stableOf, stateOf } from '../cluster';
+import { isRemoved } from './member-changes';
 import { counterOn, place, showsVote } from './place';
 import { say } from './say';
 import { votersFor } from './tallies';
@@ -27,6 +28,15 @@ export function face(server: Server, world: World<Raft>): Face {
     hasEraInTitle: true,
   };
 }
+
+export const stoppedFace = (server: Server, world: World<Raft>): Face | null =>
+  isGone(server.id, world)
+    ? { title: say('face.removed'), lines: [[]], era: say('kept.term', { term: stableOf(server).term }) }
+    : null;
+
+/** A removed server that is down no longer counts as a failure. */
+export const isGone = (id: Server['id'], world: World<Raft>): boolean =>
+  world.processes.some((each) => each.id === id && lifeOf(each) === 'down') && isRemoved(world, id);
 
 function linesOf(server: Server, { role, stance }: Place, world: World<Raft>): readonly Place['stance'][] {
   const context = contextOf(server);

@@ -7,7 +7,7 @@ import { stateOf } from '../cluster';
 import { buttons, newValue } from './buttons';
 import { claims } from './claims';
 import { elections } from './elections';
-import { face, ring } from './face';
+import { face, isGone, ring, stoppedFace } from './face';
 import { fields } from './fields';
 import { electionPart, keySentences } from './key-sentences';
 import { logs } from './logs';
@@ -26,6 +26,7 @@ export const story: Story<Raft> = {
   members: memberChanges,
   receipts,
   face,
+  stoppedFace,
   ring,
   ...{ claims, place, tokens, tallies: tallySheet, offer: aboutRemoved },
   terms: [say('term.term'), say('term.roles'), say('term.commitIndex')].map(wordTerm),
@@ -48,7 +49,7 @@ export const story: Story<Raft> = {
     'replaces',
     'refusesClient',
   ],
-  follows: ({ state }) => state.context.leader,
+  follows: ({ id, state }, world) => (isGone(id, world) ? null : state.context.leader),
   logs,
   period(world) {
     const { leader } = overviewOf(world);
