@@ -142,15 +142,15 @@ for (const [name, device] of Object.entries({ upright, sideways }))
       );
       await tapInSight(page.getByTestId('open-menu'));
       await expect(page.getByTestId('menu')).toHaveCount(0);
-      for (const count of [4, 3]) {
+      for (const count of [4, 3, 2]) {
         await tapInSight(await showInHeader(page, 'size-fewer'));
         await expect(page.getByTestId('size')).toHaveAccessibleName(`${count} servers`);
       }
       await expect(page.getByTestId('size-fewer')).toBeDisabled();
       await tapInSight(page.getByTestId('observers-2'));
-      await expect(running(page)).toHaveCount(5);
+      await expect(running(page)).toHaveCount(4);
       await expect(page.getByTestId('menu')).toHaveCount(0);
-      for (const count of [3, 4]) {
+      for (const count of [2, 3, 4]) {
         await page.goBack();
         await expect(running(page)).toHaveCount(count);
       }

@@ -40,7 +40,9 @@ function edited(text: string, [kind, at, other]: Edit): string {
 
 function expectClear(problem: Diagnostic): void {
   expect(Math.min(problem.line, problem.column)).toBeGreaterThan(0);
-  expect(problemText(problem, english.words)).toMatch(/^found .*, expected (?!\w+(-\w+)?\.\w)/s);
+  expect(problemText(problem, english.words)).toMatch(
+    /^found .*, expected (?!\w+(-\w+)?\.\w)|^This line waits for a broken property, but /s,
+  );
 }
 
 describe('damaged scenarios', () => {
