@@ -24,9 +24,10 @@ export function foldPictures(markdown: string, pictures: string[]): string {
   });
 }
 
+/** The match is lazy, because a greedy one over megabytes overflows the stack once V8 stops optimizing expressions. */
 export const replacePictures = (markdown: string, replace: (url: string) => string): string =>
   markdown.replace(
-    /(\]\(<?|\]: ?<?)(data:image\/[\w+]+;base64,[\w+/=]+)/g,
+    /(\]\(<?|\]: ?<?)(data:image\/[\w+]+;base64,[\w+/=]+?(?![\w+/=]))/g,
     (_, start: string, url: string) => start + replace(url),
   );
 

@@ -14,7 +14,7 @@ export function importLesson(source: Source): Tried<Lesson> {
   const { file } = source;
   const pictures: string[] = [];
   const text = foldPictures(source.text, pictures).replace(
-    /(\ssrc=["'])(data:image\/[\w+]+;base64,[\w+/=]+)/g,
+    /(\ssrc=["'])(data:image\/[\w+]+;base64,[\w+/=]+?(?![\w+/=]))/g,
     (_, start: string, url: string) => `${start}picture:${pictures.push(url)}`,
   );
   const cut = text.length > longestLesson ? null : cutLesson({ file, text: withPlainHead(text) });
