@@ -65,10 +65,7 @@ export async function makeLinks(chosen: readonly Example[]): Promise<readonly Sa
 
 /** Two clients join a cluster with a dead leader and a cut. The ephemeral znode of the first one goes with its session. */
 async function withLateClients(): Promise<PlayerStore> {
-  const scenario = known.scenarios.find(({ id }) => id === 'main-job');
-  assert(scenario !== undefined, 'a released scenario stays');
-  const player = playerOf(scenario);
-  player.getState().toEnd();
+  const player = playedToEnd('main-job');
   perform(player, 'crash leader', 'run settled', 'partition S1 / S2 S3 S4 S5');
   for (const call of ['C1 create -e /lock 锁', 'C2 get -w /lock']) {
     assert((await player.getState().addClient()).ok, 'a client can join');
@@ -83,12 +80,17 @@ export async function makeLateClientsLink(): Promise<Samples['links']> {
   return { name: 'zookeeper, late clients', link: await linkTo(player), shows: showsOf(player.getState()) };
 }
 
-/** A server forgets its vote, and later two entries. */
-function withLosses(): PlayerStore {
-  const scenario = known.scenarios.find(({ id }) => id === 'raft-healthy');
+function playedToEnd(scenarioId: string): PlayerStore {
+  const scenario = known.scenarios.find(({ id }) => id === scenarioId);
   assert(scenario !== undefined, 'a released scenario stays');
   const player = playerOf(scenario);
   player.getState().toEnd();
+  return player;
+}
+
+/** A server forgets its vote, and later two entries. */
+function withLosses(): PlayerStore {
+  const player = playedToEnd('raft-healthy');
   perform(player, 'forget S2 vote', 'start S2', 'run 100ms', 'forget S2 entries 2', 'start S2', 'run 100ms');
   return player;
 }
@@ -103,20 +105,14 @@ export const makeLossesFiles = (folder: string): readonly Samples['opened-files'
 
 /** The last of three servers goes on with its own list of voters, and restarts again. */
 export async function makeForcedLink(): Promise<Samples['links']> {
-  const scenario = known.scenarios.find(({ id }) => id === 'raft-lost-majority');
-  assert(scenario !== undefined, 'a released scenario stays');
-  const player = playerOf(scenario);
-  player.getState().toEnd();
+  const player = playedToEnd('raft-lost-majority');
   perform(player, 'restart S3', 'run 500ms', 'start S1 with voters S1', 'run 500ms');
   return { name: 'raft, forced voters', link: await linkTo(player), shows: showsOf(player.getState()) };
 }
 
 /** A server joins a cluster with a cut. */
 function withNewServer(): PlayerStore {
-  const scenario = known.scenarios.find(({ id }) => id === 'raft-healthy');
-  assert(scenario !== undefined, 'a released scenario stays');
-  const player = playerOf(scenario);
-  player.getState().toEnd();
+  const player = playedToEnd('raft-healthy');
   perform(player, 'isolate S2');
   assert(addServer(player), 'a server can join');
   player.getState().toEnd();
