@@ -23,7 +23,7 @@ const course: Reader = (output) => ({ course: courseIn(output) });
 const facts: Reader = (output) => ({ facts: JSON.parse(output) });
 const scores: Reader = (output) => ({ scores: scoresIn(output) });
 const firstLine: Reader = (output) => ({ words: [output.split(/\r?\n/, 1).join()] });
-const finding: Reader = (output) => {
+export const finding: Reader = (output) => {
   const { finding, what } = JSON.parse(output);
   return { ...shape(output), fields: { finding, what } };
 };

@@ -39,6 +39,7 @@ export async function makeExperimentCalls(folder: string): Promise<readonly Call
   await call('experiment --format json', (output) => ({ shape: shapeOf(JSON.parse(output)), words: experimentIds }));
   for (const id of experimentIds) await call(`experiment ${id} --runs 1 --format json`, results);
   await call('experiment raft-timeouts --row 150-200 --runs 3 --format json', seeds);
+  await call('experiment raft-timeouts --row 150-300 --row 150-200 --runs 2 --format json', seeds);
   await call(`experiment outage --setup ${own} --runs 2 --format json`, seeds);
   await call('experiment outage --setup raft-election --row servers-3 --runs 2 --format json', seeds);
   await call('experiment distance --row raft-1 --runs 2 --format csv --output OUTPUT', csv);

@@ -20,6 +20,9 @@ const inFrontMatter: readonly Typed[] = [
     ...['1..5', '1.5..2.5', '1..5ms', '1ms..5', '1 .. 5', '1 ms .. 5 ms', '300us..2ms', '500ms..1s', '0ms..60s'],
     ...['2ms..2ms', '"1ms..5ms"', '１ｍｓ．．５ｍｓ', '300μs'],
   ]),
+  ...spelled(`${raft}\ntiming:\n  latency: ?`, ['.5', '1,5ms', '1-5', '1–5 ms', '2 MS', '2 毫秒', '1 second']),
+  ...spelled(`${raft}\ntiming:\n  loss: ?`, ['0', 'none', '0.5 %', '0,5%', '.5%']),
+  ...spelled(`${raft}\ntiming: {latency: ?}`, ['"1,5ms"']),
   ...spelled(`${raft}\ntiming: {disk: ?}`, ['4', '2..6', '50ms..0.15s']),
   ...spelled(`${raft}\ntiming:\n  loss: ?`, ['0%', '10%', '05%', '0.5%', '99.999999%', '"10%"', '１０％']),
   // Of a range, only the start counts.
@@ -40,10 +43,12 @@ const inCommands: readonly Typed[] = [
   ...[
     ['5ms', '300us', '1.5ms', '0.001ms', '0.000001s', '0ms', '007ms', '2s', '1min', '1440min'],
     ['5 s', '5S', '5 MS', '5 seconds', '1 second', '5sec', '5 secs', '5 milliseconds', '1 minute', '2 mins'],
+    ['.5s', '1,5ms', '0,25 s'],
     ['5秒', '5 毫秒', '1分钟', '５ｓ', '300μs', '1。5s'],
   ].map((spans): Typed => [`${raft}\nstart: none`, ...spans.flatMap((span) => [`run ${span}`, 'cut S1 S2', 'heal'])]),
   [raft, ...linkCommands('latency', ['2ms', '5ms..9ms', '1 ms .. 5 ms', '1ms...5ms', '300us..2 seconds', '1s..2min'])],
   [raft, ...linkCommands('loss', ['20%', '20 %', '0.5%', '05%', '２０％', '99.999999%', '0%'])],
+  [raft, ...linkCommands('latency', ['5-9ms', '5–9 ms', '1,5ms']), ...linkCommands('loss', ['0,5%', 'none', '0'])],
   [raft, ...linkCommands('slow', ['10x', '1.5x', '3X', '4 x', '5×', '1x'])],
   [raft, 'latency all 5ms..9ms', 'loss all 1%', 'slow S1 2x', 'slow disk S2 2.5 x', 'skew S3 1.1x'],
   [

@@ -80,34 +80,12 @@ export async function makeLateClientsLink(): Promise<Samples['links']> {
   return { name: 'zookeeper, late clients', link: await linkTo(player), shows: showsOf(player.getState()) };
 }
 
-function playedToEnd(scenarioId: string): PlayerStore {
+export function playedToEnd(scenarioId: string): PlayerStore {
   const scenario = known.scenarios.find(({ id }) => id === scenarioId);
   assert(scenario !== undefined, 'a released scenario stays');
   const player = playerOf(scenario);
   player.getState().toEnd();
   return player;
-}
-
-/** A server forgets its vote, and later two entries. */
-function withLosses(): PlayerStore {
-  const player = playedToEnd('raft-healthy');
-  perform(player, 'forget S2 vote', 'start S2', 'run 100ms', 'forget S2 entries 2', 'start S2', 'run 100ms');
-  return player;
-}
-
-export async function makeLossesLink(): Promise<Samples['links']> {
-  const player = withLosses();
-  return { name: 'raft, forgotten values', link: await linkTo(player), shows: showsOf(player.getState()) };
-}
-
-export const makeLossesFiles = (folder: string): readonly Samples['opened-files'][] =>
-  exportsOf('forgotten', { ...withLosses().getState(), title: 'Forgotten values' }, folder);
-
-/** The last of three servers goes on with its own list of voters, and restarts again. */
-export async function makeForcedLink(): Promise<Samples['links']> {
-  const player = playedToEnd('raft-lost-majority');
-  perform(player, 'restart S3', 'run 500ms', 'start S1 with voters S1', 'run 500ms');
-  return { name: 'raft, forced voters', link: await linkTo(player), shows: showsOf(player.getState()) };
 }
 
 /** A server joins a cluster with a cut. */
@@ -161,14 +139,24 @@ export function makeNetworkFiles(folder: string): readonly Samples['opened-files
   return exportsOf('network', withActs(clusterWithPreset(tabRun, known.entries, 'slow-disks', 0.1)).getState(), folder);
 }
 
-/** A trace, events and a scenario with `noOp: off`. */
-export function makeNoOpFiles(folder: string): readonly Samples['opened-files'][] {
+/** A run with `noOp: off`. */
+function withoutNoOp(): PlayerStore {
   const scenario = known.scenarios.find(({ id }) => id === 'raft-no-empty-entry');
   assert(scenario !== undefined, 'a released scenario stays');
-  return exportsOf('no-op', withActs(scenario).getState(), folder);
+  return withActs(scenario);
 }
 
-function exportsOf(name: string, state: Player, folder: string): readonly Samples['opened-files'][] {
+export const makeNoOpFiles = (folder: string): readonly Samples['opened-files'][] =>
+  exportsOf('no-op', withoutNoOp().getState(), folder);
+
+export async function makeNoOpLink(): Promise<Samples['links']> {
+  const player = playerOf(ownScenario('no-op', withoutNoOp().getState().scenario));
+  player.getState().toEnd();
+  perform(player, 'crash leader', 'run 500ms');
+  return { name: 'raft, no empty entry', link: await linkTo(player), shows: showsOf(player.getState()) };
+}
+
+export function exportsOf(name: string, state: Player, folder: string): readonly Samples['opened-files'][] {
   const options = { title: state.title, words: createTranslator('en') };
   const shows = { runs: showsOf(state).runs.slice(0, 1) };
   const saved = (file: string, text: string, seen: Samples['opened-files']['shows']): Samples['opened-files'] => {
@@ -235,6 +223,6 @@ function ownScenario(name: string, scenario: ScenarioSource): ScenarioSource {
 
 const lastProcess = (player: PlayerStore): string => currentTrace(player.getState()).setup.processes.at(-1)?.name ?? '';
 
-function perform({ getState }: PlayerStore, ...lines: readonly string[]): void {
+export function perform({ getState }: PlayerStore, ...lines: readonly string[]): void {
   for (const line of lines) assert(getState().command(line), `"${line}" is possible in ${getState().scenario.id}`);
 }

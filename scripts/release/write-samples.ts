@@ -22,6 +22,7 @@ import { makeFigureCalls } from './make-figures';
 import { makeGradebooks } from './make-gradebooks';
 import { homeworkFiles, makeHomework, makeIdHomework, makeReachedGoal } from './make-homework';
 import { makeLivePlay } from './make-live-play';
+import { makeForgetCalls, makeHarmRuns, makeLostDataFiles, makeLostDataLinks } from './make-lost-data';
 import { makeNotationCalls } from './make-notation-calls';
 import { makeOwnHomework, voteFiles } from './make-own-homework';
 import { makePacks } from './make-packs';
@@ -30,16 +31,14 @@ import { zippedLecture } from './make-pdf-lecture';
 import {
   examples,
   makeFiles,
-  makeForcedLink,
   makeLateClientsFiles,
   makeLateClientsLink,
   makeLinks,
-  makeLossesFiles,
-  makeLossesLink,
   makeNetworkFiles,
   makeNewServerFiles,
   makeNewServerLink,
   makeNoOpFiles,
+  makeNoOpLink,
   makeScenarioLinks,
 } from './make-runs';
 import { makeSavedPages } from './make-saved-pages';
@@ -68,7 +67,7 @@ export async function writeSamples(folder: string, commit: string): Promise<void
     ...(await makeLateClientsFiles(folder)),
     ...makeNetworkFiles(folder),
     ...makeNoOpFiles(folder),
-    ...makeLossesFiles(folder),
+    ...makeLostDataFiles(folder),
     ...makeNewServerFiles(folder),
   ];
   write('opened-files', files);
@@ -93,13 +92,15 @@ export async function writeSamples(folder: string, commit: string): Promise<void
       ...(await makeCrashScreens(visit, folder)),
     ]);
     const live = await makeLivePlay(visit);
-    write('saved-runs', [await makeSavedRuns(visit, links), ...live.saved]);
+    const harm = await makeHarmRuns(visit);
+    write('saved-runs', [await makeSavedRuns(visit, links), ...live.saved, ...harm.saved]);
     write('links', [
       ...(await withJoinedPairs(visit, links)),
       ...(await makeFindings(visit)),
       await makeLateClientsLink(),
-      await makeLossesLink(),
-      await makeForcedLink(),
+      ...(await makeLostDataLinks()),
+      ...harm.links,
+      await makeNoOpLink(),
       await makeNewServerLink(),
       ...live.links,
     ]);
@@ -128,6 +129,7 @@ export async function writeSamples(folder: string, commit: string): Promise<void
     ...(await makeUnfoldedCalls(folder)),
     ...(await makeExperimentCalls(folder)),
     ...(await makeNotationCalls(folder)),
+    ...(await makeForgetCalls(folder)),
     ...callsAfterPage,
   ]);
 }

@@ -35,6 +35,8 @@ it('finds the releases by their folders', () => {
       '5d6ba22c-more',
       '9b521261',
       '9b521261-more',
+      '9b848674',
+      '9b848674-more',
       'bbfd09a7',
       'bbfd09a7-more',
       'e263c2e5',
