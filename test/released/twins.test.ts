@@ -116,10 +116,13 @@ it('a release with the same engine revision adds few links, and one with a new r
   expect(counts).toEqual(['8 of 104', '107 of 107']);
 });
 
+/** A later major version is none of ours. Sections of papers, such as 4.2.1, look the same. */
+const isVersion = (text) => /^\d+\.\d+\.\d+$/.test(text) && parseInt(text, 10) <= parseInt(engineVersion, 10);
+
 /** Each version of Ensemble that the code names, and each expression that does more with `engine` than to pass it on in an object. */
 const usesOfVersions = (file) =>
   everyNode(file).flatMap(({ node, parent, field }) => {
-    if (/^0\.\d+\.\d+$/.test(literalText(node) ?? '')) return literalText(node);
+    if (isVersion(literalText(node) ?? '')) return literalText(node);
     const isEngine = (node.type === 'MemberExpression' ? node.property : node).name === 'engine';
     const isUse = ['left', 'right', 'object', 'discriminant', 'arguments', 'init'].includes(field);
     const isIndex = field === 'property' && parent.computed;
@@ -129,6 +132,7 @@ const usesOfVersions = (file) =>
 describe('the search for uses of a version', () => {
   it.each([
     ["const isOld = isBefore(version, '0.6.0');", '0.6.0'],
+    ["const isOld = isBefore(version, '1.2.0');", '1.2.0'],
     ['const isOld = run.engine < first;', 'run.engine < first'],
     ["const minor = engine.split('.')[1];", 'engine.split'],
     ['const isOld = minorOf(file.engine) < 6;', 'minorOf(file.engine)'],
@@ -140,7 +144,7 @@ describe('the search for uses of a version', () => {
 it('readers compare a stored version only with those that keep samples from being twins', () => {
   const uses = projectFiles()
     .filter(({ path }) => path.startsWith('src/') && isCode(path) && !isTest(path))
-    .filter(({ text }) => /(?<!\/)\bengine\b(?!\/)|\b0\.\d+\.\d+\b/.test(text))
+    .filter(({ text }) => /(?<!\/)\bengine\b(?!\/)|\b\d+\.\d+\.\d+\b/.test(text))
     .flatMap(usesOfVersions);
   const harmless = ['revisionOfVersion(engine)', 'revisionOfVersion(data.engine)', 'versions(engine)'];
   const isKnown = (use) => {
