@@ -5,6 +5,8 @@ export interface Answer {
   readonly status: 0 | 1 | 2 | 3;
   readonly output: Iterable<string>;
   readonly errors: readonly string[];
+  /** The files that the command has read although no argument names them. `--output` must not replace them. */
+  readonly otherInputs?: readonly string[];
 }
 
 /** For the commands that read or write before they answer. */

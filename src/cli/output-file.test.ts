@@ -1,3 +1,4 @@
+import { linkSync } from 'node:fs';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { describe, expect, it } from 'vitest';
@@ -57,6 +58,39 @@ describe('--output', () => {
       refuse('en', `cli.${id}`, { file }),
     );
     expect(filesIn(folder)).toEqual({ scenario: 'run 1ms' });
+  });
+
+  // On Linux, only a hard link gives a file a second name, as another case does on Windows.
+  it.each([
+    ['run', 'input'],
+    ['replay', 'input'],
+    ['check', 'input'],
+    ['explain', 'input'],
+    ['history', 'input'],
+    ['console', 'input'],
+    ['lesson', 'input'],
+    ['ask', 'input'],
+    ['pack', 'input'],
+    ['rule', 'decide', 'input'],
+    ['experiment', 'outage', '--setup', 'input'],
+    ['logs', 'other', 'input'],
+    ['grade', 'input', 'other'],
+    ['grade', 'other', 'input'],
+  ])('refuses another name of an input of %s %s', async (...args) => {
+    const folder = folderWith({ input: 'run 1ms', other: '' });
+    const file = join(folder, 'alias');
+    linkSync(join(folder, 'input'), file);
+    const paths = args.map((arg) => (['input', 'other'].includes(arg) ? join(folder, arg) : arg));
+    expect(await ensemble(...paths, '--output', file)).toEqual(refuse('en', 'cli.outputIsInput', { file }));
+    expect(filesIn(folder)).toEqual({ input: 'run 1ms', alias: 'run 1ms', other: '' });
+  });
+
+  it('keeps a file that the command has read without an argument', async () => {
+    const file = join(folderWith({ picture: 'old' }), 'picture');
+    const command = async () => ({ status: 0, output: ['new'], errors: [], otherInputs: [file] });
+    expect(await withOutputFile(readArguments(['list', '--output', file]), command)).toEqual(
+      refuse('en', 'cli.outputIsInput', { file }),
+    );
   });
 
   it('does not take the next option for its file', () =>

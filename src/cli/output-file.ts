@@ -14,9 +14,10 @@ export async function withOutputFile(request: Request, command: () => Promise<An
   // Check first, because a search can take minutes.
   const obstacle = obstacleTo(file, inputsOf(request));
   if (obstacle !== null) return refuse(language, obstacle.id, { file, reason: obstacle.reason ?? '' });
-  const answered = await command();
+  const { otherInputs = [], ...answered } = await command();
   if (answered.status === 2) return answered;
   try {
+    if (isAmong(file, otherInputs)) return refuse(language, 'cli.outputIsInput', { file });
     write(file, inPieces(answered.output));
     return { ...answered, output: [] };
   } catch (error) {
@@ -35,13 +36,24 @@ function obstacleTo(file: string, inputs: readonly string[]): { readonly id: str
     const old = statSync(file, { throwIfNoEntry: false });
     if (old === undefined && !existsSync(dirname(file))) return { id: 'cli.folderMissing' };
     if (old?.isDirectory()) return { id: 'cli.fileIsDirectory' };
-    if (old?.isFile() && inputs.some((input) => existsSync(input) && realpathSync(input) === realpathSync(file)))
-      return { id: 'cli.outputIsInput' };
+    if (isAmong(file, inputs)) return { id: 'cli.outputIsInput' };
     accessSync(old === undefined ? dirname(file) : file, constants.W_OK);
     return null;
   } catch (error) {
     return { id: 'cli.fileUnwritable', reason: errorCode(error) };
   }
+}
+
+/** One file can have many names: Windows and macOS ignore their case. So this compares the numbers that the disk gives its files. */
+function isAmong(file: string, inputs: readonly string[]): boolean {
+  const own = statSync(file, { bigint: true, throwIfNoEntry: false });
+  if (!own?.isFile()) return false;
+  return inputs.filter(existsSync).some((input) => {
+    // Some network drives give every file the number 0.
+    if (own.ino === 0n) return realpathSync.native(input) === realpathSync.native(file);
+    const { dev, ino } = statSync(input, { bigint: true });
+    return dev === own.dev && ino === own.ino;
+  });
 }
 
 /** These names can lead to a file that the shell has opened, as in `--output /dev/stdout >> log`. */

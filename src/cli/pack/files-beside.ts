@@ -10,27 +10,35 @@ import { stripJpeg } from './strip-jpeg';
 
 type Bytes = Uint8Array<ArrayBuffer>;
 
+/** What a file beside a lecture holds. */
+export interface FileBeside<Value> {
+  readonly path: string;
+  readonly content: Value;
+}
+
 /** A lecture names its PDF by its content, so the file can have any name. */
-export function findPdf(folder: string, id: string): Bytes | null {
+export function findPdf(folder: string, id: string): FileBeside<Bytes> | null {
   for (const name of readdirSync(folder).filter((each) => /\.pdf$/i.test(each))) {
-    const bytes = bytesAt(join(folder, name), mostPdfBytes);
-    if (bytes !== null && fileId(bytes) === id) return bytes;
+    const file = fileAt(join(folder, name), mostPdfBytes);
+    if (file !== null && fileId(file.content) === id) return file;
   }
   return null;
 }
 
 /** The `data:` address of a picture, without its metadata. A deck can come from anyone, so its paths must not lead out of its folder. */
-export function readPicture(folder: string, path: string): string | null {
+export function readPicture(folder: string, path: string): FileBeside<string> | null {
   const relative = join('.', decodePath(path).replaceAll('\\', '/'));
   if (relative.split(sep).includes('..') || !/\.(?:png|jpe?g|gif|webp)$/i.test(relative)) return null;
-  const within = (root: string): Bytes | null => bytesAt(join(root, relative), mostPictureUseBytes);
+  const within = (root: string): FileBeside<Bytes> | null => fileAt(join(root, relative), mostPictureUseBytes);
   // Slidev serves `/name.png` from `public`.
-  const bytes = within(folder) ?? within(join(folder, 'public'));
-  const stripped = bytes && (stripMetadata(bytes) ?? stripJpeg(Buffer.from(bytes)));
-  return stripped && `data:${stripped.type};base64,${Buffer.concat(stripped.parts).toString('base64')}`;
+  const file = within(folder) ?? within(join(folder, 'public'));
+  const stripped = file && (stripMetadata(file.content) ?? stripJpeg(Buffer.from(file.content)));
+  if (!file || !stripped) return null;
+  const content = `data:${stripped.type};base64,${Buffer.concat(stripped.parts).toString('base64')}`;
+  return { path: file.path, content };
 }
 
-function bytesAt(path: string, limit: number): Bytes | null {
+function fileAt(path: string, limit: number): FileBeside<Bytes> | null {
   const read = readBytes(path, limit);
-  return read.ok ? new Uint8Array(read.bytes) : null;
+  return read.ok ? { path, content: new Uint8Array(read.bytes) } : null;
 }

@@ -23,18 +23,23 @@ type Beside = Pick<Content, 'pdf'> | { readonly folder: string };
 export function packLectureText(text: string, beside: Beside, packing: Packing): Packed {
   const { file, language, library, words } = packing;
   const pictures = new Set<string>();
+  const otherInputs: string[] = [];
   const hasRoom = (): boolean => totalLength(pictures) <= longestPictures;
   const made = forStudents({ file, text }, library, (path) => {
     const picture = 'folder' in beside && hasRoom() ? readPicture(beside.folder, path) : null;
-    if (picture !== null) pictures.add(picture);
-    return hasRoom() ? picture : null;
+    if (picture === null) return null;
+    pictures.add(picture.content);
+    otherInputs.push(picture.path);
+    return hasRoom() ? picture.content : null;
   });
   if (!hasRoom()) return refuseSource(packing, words('cli.pack.largePictures', { most: mostPictureBytes / 1e6 }));
   if (!made.ok) return refuseAt(language, made.problem);
   const wrongChart = finish(checkCharts(made.value.lesson, library.entries));
   if (wrongChart !== null) return refuseAt(language, wrongChart);
   const { link, title, notes = [], pdf: id } = made.value;
-  const pdf = id === undefined ? null : pdfOf(id, beside);
+  const pdfFile = id !== undefined && 'folder' in beside ? findPdf(beside.folder, id) : null;
+  if (pdfFile !== null) otherInputs.push(pdfFile.path);
+  const pdf = pdfFile?.content ?? givenPdf(id, beside);
   if (id !== undefined && pdf === null) return refuseSource(packing, words('cli.pack.noPdf'));
   // The notes about what has become a comment or lacks its file speak of the editor.
   const onLines = notes
@@ -48,10 +53,9 @@ export function packLectureText(text: string, beside: Beside, packing: Packing):
     pdf,
     title: inLanguage(title, language),
     notes: [...onLines, words('lecture.give.about'), ...warnings],
+    otherInputs,
   };
 }
 
-function pdfOf(id: string, beside: Beside): Content['pdf'] {
-  if ('folder' in beside) return findPdf(beside.folder, id);
-  return beside.pdf !== null && fileId(beside.pdf) === id ? beside.pdf : null;
-}
+const givenPdf = (id: string | undefined, beside: Beside): Content['pdf'] =>
+  'pdf' in beside && beside.pdf !== null && fileId(beside.pdf) === id ? beside.pdf : null;

@@ -80,6 +80,17 @@ it('finds the PDF by its content, and warns of removed pages', async () => {
   expect((await packed({ 'a.md': withPages(3, 2, 1), ...beside })).errors).not.toContain('removed');
 });
 
+it.each([
+  ['slides.pdf', withPages(1), slides],
+  ['photo.jpg', '# A\n\n![](photo.jpg)\n', Buffer.from('ffd8ffda000201ffd9', 'hex')],
+])('does not replace the lecture’s %s', async (name, lecture, bytes) => {
+  const folder = folderWith({ 'a.md': lecture, [name]: bytes, [templatePath]: emptyTemplate });
+  const request = readArguments(['pack', join(folder, 'a.md'), '--output', join(folder, name)]);
+  const { errors } = await withOutputFile(request, () => pack(request, folder));
+  expect(errors).toEqual([expect.stringContaining('is an input of this command')]);
+  expect(readFileSync(join(folder, name)).equals(bytes)).toBe(true);
+});
+
 it('counts pages in compressed objects, and does not guess if they are encrypted', () => {
   const withStream = (bytes) => Buffer.concat([Buffer.from('<</Type/ObjStm/N 2>>\nstream\r\n'), bytes, slides]);
   const objects = '<</Type/Outlines/Count 40>><</Count 12/Kids[3 0 R]/Type/Pages>>';

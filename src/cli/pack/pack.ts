@@ -26,5 +26,6 @@ export async function pack({ file, language }: PackRequest, page = builtPage): P
   if ('status' in packed) return packed;
   const written = writeHtmlFile(readFileSync(template, 'utf8'), packed.title, packed);
   if (!written.ok) return refuseSource(packing, written.problem);
-  return { status: 0, output: [new TextDecoder().decode(written.bytes)], errors: packed.notes ?? [] };
+  const { notes = [], otherInputs = [] } = packed;
+  return { status: 0, output: [new TextDecoder().decode(written.bytes)], errors: notes, otherInputs };
 }

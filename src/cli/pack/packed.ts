@@ -14,7 +14,9 @@ export interface Packing {
 }
 
 /** A source that is known to open, or the refusal. `notes` go to standard error. */
-export type Packed = (Content & { readonly title: string; readonly notes?: readonly string[] }) | Answer;
+export type Packed =
+  | (Content & Pick<Answer, 'otherInputs'> & { readonly title: string; readonly notes?: readonly string[] })
+  | Answer;
 
 export const refuseSource = ({ file, words }: Packing, problem: Sentence | string): Answer => ({
   status: 2,
