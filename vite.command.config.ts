@@ -3,7 +3,7 @@ import { chmodSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { basename, relative, resolve, sep } from 'node:path';
 import { defineConfig, type Plugin } from 'vite';
-import { licenceFile } from './scripts/vite-licences.mjs';
+import { copiedLibraries, licences } from './scripts/vite-licences.mjs';
 import { sourceAddresses } from './scripts/vite-source-addresses.mjs';
 import { withoutPageParts } from './scripts/vite-without-page-parts.mjs';
 import { wsWithoutAddons } from './scripts/ws-without-addons.mjs';
@@ -31,7 +31,13 @@ function sandboxFiles(): Plugin {
 }
 
 export default defineConfig({
-  plugins: [sourceAddresses(relativeAddress), withoutPageParts(), sandboxFiles(), executable()],
+  plugins: [
+    sourceAddresses(relativeAddress),
+    withoutPageParts(),
+    sandboxFiles(),
+    licences(copiedLibraries),
+    executable(),
+  ],
   logLevel: 'warn',
   publicDir: false,
   define: wsWithoutAddons,
@@ -41,7 +47,6 @@ export default defineConfig({
     ssrEmitAssets: true,
     outDir: 'lib',
     target: 'node20',
-    license: { fileName: licenceFile },
     rolldownOptions: {
       checks: { bundlerTimings: false },
       output: {

@@ -88,13 +88,14 @@ test('the package has the data of every protocol, and the licences', () => {
     '## d3-selection',
     '## gifenc',
     '## uqr',
+    '## saxen',
     '## Workbox',
     'pdfjs-dist',
     'SIL OPEN FONT LICENSE',
     '## Ensemble',
   ])
     expect(read(installed('dist/licenses.txt'))).toContain(name);
-  for (const name of ['## yaml', '## xstate', '## serve-static', '## ws'])
+  for (const name of ['## yaml', '## xstate', '## serve-static', '## ws', '## saxen'])
     expect(read(installed('lib/licenses.txt'))).toContain(name);
 });
 

@@ -6,6 +6,9 @@ import { pdfjsLicences } from './vite-pdfjs.mjs';
 /** Vite's `build.license` writes the licences of the bundled libraries into this file. */
 export const licenceFile = 'licenses.txt';
 
+/** A library can contain a copy of another one, which Vite does not notice. The page and the command both have these. */
+export const copiedLibraries = { 'saxen, in read-excel-file (MIT)': 'node_modules/saxen/LICENSE' };
+
 /** The parts of the page that no bundle of Vite contains. Workbox builds the service worker by itself. */
 const unbundled = {
   Ensemble: 'LICENSE',
@@ -13,13 +16,14 @@ const unbundled = {
   'STIX Two Math, the font of formulas (OFL-1.1)': 'node_modules/@fontsource/stix-two-math/LICENSE',
   'Workbox, in sw.js (MIT)': 'node_modules/workbox-core/LICENSE',
   ...pdfjsLicences,
+  ...copiedLibraries,
 };
 
 /**
- * Ships the licences of the page. Vite alone would miss the font, and the libraries that only workers use.
- * @type {() => import('vite').Plugin}
+ * Ships the licences of a build. Vite alone would miss the libraries that only workers use, and `unlisted`: the path of a licence by its title.
+ * @type {(unlisted?: Readonly<Record<string, string>>) => import('vite').Plugin}
  */
-export function licences() {
+export function licences(unlisted = unbundled) {
   /** @type {Set<string>} */
   const inWorkers = new Set();
   /** @type {import('vite').Plugin} */
@@ -42,7 +46,7 @@ export function licences() {
         if (file?.type !== 'asset') throw new Error('Vite has not listed the licences');
         const listed = String(file.source);
         const libraries = [...inWorkers].sort().flatMap((folder) => sectionUnlessIn(listed, folder));
-        const others = Object.entries(unbundled).map(([name, path]) => section(name, join(projectRoot, path)));
+        const others = Object.entries(unlisted).map(([name, path]) => section(name, join(projectRoot, path)));
         file.source = [listed, ...libraries, ...others].join('\n');
       },
     },
