@@ -1,8 +1,9 @@
 // `npm run release` adds what the present commit makes to `test/released`. Every later version must open it.
 import { execFileSync, execSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
+import { copyFolder } from './copy-folder.mjs';
 import { releasedFolder } from './release/samples';
 
 const git = (...args: readonly string[]): string => execFileSync('git', args, { encoding: 'utf8' }).trimEnd();
@@ -32,7 +33,7 @@ const draft = mkdtempSync(join(tmpdir(), 'ensemble-release-'));
 try {
   mkdirSync(join(draft, 'files'));
   await (await import('./release/write-samples')).writeSamples(draft, commit);
-  cpSync(draft, target, { recursive: true });
+  copyFolder(draft, target);
 } finally {
   rmSync(draft, { recursive: true });
 }

@@ -1,8 +1,8 @@
 import { spawnSync } from 'node:child_process';
-import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { folderWith } from '../src/cli/folder-fixture';
+import { copyFolder } from './copy-folder.mjs';
 
 /** Runs the script in a project whose tools only pretend to work. */
 function runWith(files, ...args) {
@@ -17,7 +17,7 @@ function runWith(files, ...args) {
     'scripts/find-browser.mjs': 'export const browserVariable = "BROWSER", ensureBrowser = async () => null;',
     ...files,
   });
-  cpSync(import.meta.dirname, join(project, 'scripts'), { recursive: true, force: false });
+  copyFolder(import.meta.dirname, join(project, 'scripts'), { force: false });
   return spawnSync(process.execPath, [join(project, 'scripts/test.mjs'), ...args], { encoding: 'utf8' });
 }
 

@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process';
-import { cpSync, symlinkSync } from 'node:fs';
+import { symlinkSync } from 'node:fs';
 import { join } from 'node:path';
+import { copyFolder } from '../../scripts/copy-folder.mjs';
 import type { WaitName } from '../cases/waits';
 import { atMost, detail, type Figure } from '../figures';
 import { median } from '../statistics';
@@ -42,8 +43,8 @@ export async function waitFigures(bench: Bench): Promise<readonly Figure[]> {
 function withOurBenchmark({ root, folder }: Bench, other: string): string {
   const copy = join(folder, 'other');
   for (const part of ['src', 'test', 'scripts', 'package.json', 'package-lock.json', 'tsconfig.json'])
-    cpSync(join(other, part), join(copy, part), { recursive: true });
-  cpSync(join(root, 'bench'), join(copy, 'bench'), { recursive: true });
+    copyFolder(join(other, part), join(copy, part));
+  copyFolder(join(root, 'bench'), join(copy, 'bench'));
   symlinkSync(join(other, 'node_modules'), join(copy, 'node_modules'), 'junction');
   return copy;
 }

@@ -1,9 +1,10 @@
-import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { formats } from '../../src/cli/arguments';
 import { shippedLessons } from '../../src/cli/lesson-files';
 import { shippedQuestions } from '../../src/cli/study-files';
 import { linkTo } from '../../src/features/practice/model/assignment-link';
+import { copyFolder } from '../copy-folder.mjs';
 import { lectureNote, savedLecture } from './make-course';
 import { goalFiles, homeworkFiles } from './make-homework';
 import { typedLesson } from './make-lectures';
@@ -180,8 +181,7 @@ export async function makeLogCalls(folder: string): Promise<readonly Call[]> {
   const { calls, call } = recorderIn(folder);
   for (const incident of incidents) {
     const copy = join(folder, 'files', incident);
-    cpSync(join('test/real-logs/testdata', incident), copy, {
-      recursive: true,
+    copyFolder(join('test/real-logs/testdata', incident), copy, {
       filter: (path) => !path.endsWith('.json'),
     });
     const logs = readdirSync(copy).map((file) => `files/${incident}/${file}`);

@@ -1,6 +1,7 @@
-import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { copyFolder } from '../../scripts/copy-folder.mjs';
 import { packages } from '../../src/protocols/packages';
 import { importViolations } from '../architecture/import-table';
 import { isCode, projectFiles } from '../architecture/project-files';
@@ -32,7 +33,7 @@ describe('Ensemble with the example as its only protocol', () => {
     node('node_modules/tsx/dist/cli.mjs', 'src/cli/main.ts', ...args);
 
   beforeAll(() => {
-    cpSync('test/protocols/ping-pong', join(copy, 'src/protocols/ping-pong'), { recursive: true });
+    copyFolder('test/protocols/ping-pong', join(copy, 'src/protocols/ping-pong'));
     writeFileSync(join(copy, 'src/protocols/index.ts'), "export { pingPong } from './ping-pong';\n");
   });
 
