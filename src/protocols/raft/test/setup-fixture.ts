@@ -1,5 +1,6 @@
 import { milliseconds, processId } from '../../../engine/kernel/ids';
 import type { Setup } from '../../../engine/kernel/world';
+import { readSetup } from '../explain/dialect/setup-reader';
 import { membersOf } from '../model/members';
 import { raft } from '../model/protocol';
 import type { Raft, RaftConfig } from '../model/state';
@@ -12,9 +13,9 @@ export function setupOf(
 ): Setup<Raft> {
   const ids = Array.from({ length: servers }, (_, i) => processId(i + 1));
   const config: RaftConfig = {
+    ...readSetup({}).value.config,
     members: membersOf(ids.slice(0, voters)),
-    ...{ heartbeat: 50, electionTimeout: [150, 300], backOff: 'one', batch: 64, preVote: false, checkQuorum: false },
-    ...{ reads: 'read-index', catchUp: true, snapshotAfter: null, sessions: 100, ...change },
+    ...change,
   };
   return {
     ...{ protocol: 'raft', seed, config, start: 'all', rulesOff },
