@@ -70,6 +70,32 @@ it.each([
   expect(said(read(`protocol: raft\nconfig: {${config}}`).problems)).toEqual([message]);
 });
 
+it.each([
+  ['protocol: raft\nnoOp: off', '3:1 found "noOp", expected this setting under the key “config”'],
+  ['Protocol: raft\nheartBeat: 40', '3:1 found "heartBeat", expected this setting under the key “config”'],
+  ['tickTme: 40', '2:1 found "tickTme", expected one of servers'],
+])('the message for %j quotes the key as it was typed', (fields, message) => {
+  expect(said(read(fields).problems)).toEqual([expect.stringContaining(message)]);
+});
+
+it.each(['later: {S3: S1}', 'later: S3'])('the message for %j says that the cluster has no spares', (line) => {
+  expect(said(read(`protocol: raft\n${line}`).problems)).toEqual([expect.stringContaining('this cluster has none')]);
+  expect(said(read(`protocol: raft\nspares: 1\n${line}`).problems)).toEqual([expect.stringContaining('S6')]);
+});
+
+it.each([
+  ['timing: {latency: 1,5ms}', 'scenario.commaInMap'],
+  ['timing: {loss: 0,5%}', 'scenario.commaInMap'],
+  ['timing: {disk: 1,5, latency: 2}', 'scenario.commaInMap'],
+  ['protocol: raft\nconfig: {heartbeat: 40,5ms}', 'scenario.commaInMap'],
+  ['clients: {C1: {timeout: 4000,5ms}}', 'scenario.commaInMap'],
+  ['timing: {5ms}', 'scenario.oneOf'],
+  ['timing: {latency: 1, 5ms: 2}', 'scenario.oneOf'],
+  ['timing: {latency: 1, slow}', 'scenario.oneOf'],
+])('the message for %j names a decimal comma only if there is one', (fields, id) => {
+  expect(read(fields).problems).toMatchObject([{ expected: { id } }]);
+});
+
 describe('a setting on the wrong level', () => {
   const under = (key) => `this setting under the key “${key}”`;
   const top = 'this key at the top level of the front matter, not under another key';

@@ -8,5 +8,5 @@ export interface Parts {
   readonly lines: readonly string[];
 }
 
-/** Finds a field in the file: its key if `found` is the key, or else its value. */
-export type Locate = (path: readonly (string | number)[], found: string) => Place;
+/** Finds a field in the file: its key if `found` is the key, or else its value. If the file spells that key differently, the result has its spelling. */
+export type Locate = (path: readonly (string | number)[], found: string) => Place & { readonly found?: string };

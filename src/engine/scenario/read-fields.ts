@@ -50,7 +50,19 @@ export function readFields(lines: readonly string[], start: Omit<Place, 'column'
   const fault = faultIn(root);
   if (fault !== null) return wrongAt(startOf(fault.node) ?? 0, fault.expected);
   const fields: Parts['fields'] = isEmpty ? {} : parsed.toJS();
-  return { ok: true, fields, locate: (path, found) => placeAt(offsetOf(root, path, found)) };
+  const locate: Locate = (path, found) => {
+    const place = placeAt(offsetOf(root, path, found));
+    const isTopKey = path.length === 1 && path[0] === found;
+    const typed = isTopKey ? spellingIn(lines[place.line - start.line] ?? '', found) : found;
+    return typed === found ? place : { ...place, found: typed };
+  };
+  return { ok: true, fields, locate };
+}
+
+/** The keys of the top level are read in lower case. */
+function spellingIn(line: string, key: string): string {
+  const index = line.toLowerCase().indexOf(key);
+  return index === -1 ? key : line.slice(index, index + key.length);
 }
 
 /** A shorter text cannot exhaust the call stack. */

@@ -13,6 +13,7 @@ import { withRightLevels } from './misplaced-keys';
 import type { Locate, Parts } from './parts';
 import type { Diagnostic } from './problem';
 import { type Reader, type ReadLine, readerFor, readLine } from './read-command';
+import { withSplitNumbers } from './split-numbers';
 import { lastLiteralRevision } from './tokens';
 import { readTypedSetup } from './typed-setup';
 
@@ -69,11 +70,10 @@ export function readParts<P extends ProtocolTypes>(
   const own = Object.fromEntries(Object.entries(parts.fields).filter(([key]) => !commonKeys.includes(key)));
   const quoted = header.revision > lastLiteralRevision ? entry.dialect.withProperQuotes?.(own) : undefined;
   const setup = refuseEarlyCode(readTypedSetup(entry.dialect, quoted ?? own), header.revision);
-  if (!setup.ok)
-    return {
-      ok: false,
-      problems: [...problems, ...diagnostics(source, withRightLevels(entry.dialect, setup.problems))],
-    };
+  if (!setup.ok) {
+    const explained = withSplitNumbers(own, withRightLevels(entry.dialect, setup.problems));
+    return { ok: false, problems: [...problems, ...diagnostics(source, explained)] };
+  }
   const lines = readLines(source, readerFor(entry, setup.value, header.revision));
   const all = [...problems, ...lines.flatMap((line) => (line.ok ? [] : [line.problem]))];
   if (all.length > 0) return { ok: false, problems: all };
@@ -94,7 +94,7 @@ const readLines = <P extends ProtocolTypes>(
 function diagnostics({ file, locate }: CutSource, problems: readonly Problem[]): readonly Diagnostic[] {
   const place: Locate = locate ?? (() => ({ file, line: 1, column: 1 }));
   return problems
-    .map(({ path, found, expected }) => ({ ...place(path, found), found, expected: expectedSentence(expected) }))
+    .map(({ path, found, expected }) => ({ found, ...place(path, found), expected: expectedSentence(expected) }))
     .sort((a, b) => a.line - b.line || a.column - b.column);
 }
 
