@@ -68,6 +68,8 @@ export function panelContent(sheet: CrashSheet, showsAll: boolean, t: Translate)
     faults.has('cut') && 'cut',
   ].filter(Boolean);
   const isReachable = rows.some((row) => row.isReachable);
+  // If no process is left to take a request, the outcome is that of a restart.
+  const isNextRequest = needsNextRequest(table, role) && !rows.some(({ outcome }) => outcome?.sequel === 'restart');
   return {
     title: say(victim === null ? 'title.any' : 'title'),
     roles: table.followers ? { leader: roleName(sheet.leaderRole), follower: roleName(table.followers.role) } : null,
@@ -77,7 +79,7 @@ export function panelContent(sheet: CrashSheet, showsAll: boolean, t: Translate)
       moment: sayOfFault('moment'),
       heard: say('heard'),
       during: sayOfFault('during'),
-      after: needsNextRequest(table, role) ? say('after.next') : sayOfFault('after'),
+      after: isNextRequest ? say('after.next') : sayOfFault('after'),
     },
     points: rows.map((row) => shownPoint(row, table, showsAll, t)),
   };
