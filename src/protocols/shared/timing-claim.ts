@@ -73,14 +73,15 @@ function takeWhile<T>(items: readonly T[], holds: (item: T) => boolean): readonl
   return end < 0 ? items : items.slice(0, end);
 }
 
-/** Why a commit was quick although some voters are far away. Null if one of those has the entry on its disk, or if all are far. */
+/** Why a commit was quick although some voters are far away. Null if one of those has the entry on its disk, or if the leader is far. */
 export function unawaitedFar<P extends ProtocolTypes>(
   world: World<P>,
+  leader: ProcessId,
   voters: readonly ProcessId[],
   hasEntry: (server: Process<P>) => boolean,
 ): StorySentence | null {
   const far = world.processes.filter(({ id, status }) => status === 'up' && voters.includes(id) && isFar(world, id));
   const [first] = far;
-  if (first === undefined || far.some(hasEntry) || far.length === voters.length) return null;
+  if (first === undefined || far.some(hasEntry) || isFar(world, leader) || far.length === voters.length) return null;
   return unusual({ id: 'story.farFollower', values: { name: nameIn(world, first.id) } });
 }

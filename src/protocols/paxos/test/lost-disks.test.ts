@@ -33,5 +33,5 @@ expect invariant same-log broken
   expect(failedExpectations).toEqual([]);
   const because = multiPaxosEntry.story.claims(trace)[0]?.because;
   const text = because == null ? '' : createTranslator('en')(because.id, because.values);
-  expect(text).toBe('S1 had lost its disk. Paxos relies on what the disks keep.');
+  expect(text).toBe('Four disks were erased. Paxos relies on what the disks keep.');
 });

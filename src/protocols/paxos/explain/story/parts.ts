@@ -11,6 +11,7 @@ import { isFirstStart } from '../../../shared/is-first-start';
 import { unusual } from '../../../shared/key-sentences';
 import { about, alarm, claim, news } from '../../../shared/story';
 import { sendersTo } from '../../../shared/upcoming';
+import { wipedBefore } from '../../../shared/wiped-before';
 import { textOf } from '../../model/ballots';
 import type { FastPaxos } from '../../model/fast/state';
 import type { MultiPaxos } from '../../model/multi/state';
@@ -117,8 +118,8 @@ export function brokenClaims<P extends ProtocolTypes>(
   if (found === undefined) return [];
   const [rule, ...others] = past.setup.rulesOff;
   const process = found.facts.process as ProcessId;
-  const wiped = [...slice(past.interventions)].flatMap(({ act }) => (act.type === 'wipe' ? [act.process] : []))[0];
-  const reason = wiped === undefined ? say('because.broken') : say('because.wiped', { name: nameIn(past, wiped) });
+  const who = wipedBefore(past, found.step);
+  const reason = who.length === 0 ? say('because.broken') : say('because.wiped', { who, count: who.length });
   const { participant, decision } = found.facts;
   const opposed = [...slice(past.milestones)].find(({ facts }) => facts.decision && facts.decision !== decision);
   const values = {

@@ -14,7 +14,7 @@ import { majority } from '../../../shared/quorum';
 import { lastIndex } from '../../model/log';
 import { isJoint } from '../../model/members';
 import type { Raft } from '../../model/state';
-import { contextOf, leaders, membersOf } from '../cluster';
+import { contextOf, leaders, membersOf, stateOf } from '../cluster';
 import { isNewsTimer } from './campaign-claims';
 import { shortRequest } from './entry-name';
 import { toldForced } from './forced-list';
@@ -112,8 +112,9 @@ function afterLoss({ before, world, index }: Change, id: ProcessId): Partial<Cla
   const among = amongVoters(world.processes, voters);
   const left = { up: up.length, need: majority(voters.length), ...among };
   if (isSimple && !areEnough(members, up)) return { because: unusual(say('because.tooFewLeft', left)) };
-  // During a split, an older leader can still lead some of them.
-  if (leader?.id === id && leaders(world).length === 0) {
+  // During a split, an older leader can still lead some of them. A candidate has already stopped waiting for a heartbeat.
+  const areFollowers = up.every((each) => stateOf(processOf(world, each)) === 'follower');
+  if (leader?.id === id && leaders(world).length === 0 && areFollowers) {
     const because = say('because.leaderDies', { ...silence(world), ...among, ...fixedTimeout(world) });
     return { because: because.values.unit === 's' ? unusual(because) : because };
   }

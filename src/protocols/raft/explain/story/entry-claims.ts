@@ -93,7 +93,7 @@ export function commitClaim({ past, step, world, actor }: Event, index: number):
     world.processes.some((each) => isUp(each) && membersOf(world, each.id).outgoing.length > 0);
   // A leader that has given up its vote does not count its own disk.
   const isOthers = voters.length === 1 && !voters.includes(actor);
-  const far = unawaitedFar(world, voters, ({ disk }) => agreeAt(disk.stable.log, log, index));
+  const far = unawaitedFar(world, actor, voters, ({ disk }) => agreeAt(disk.stable.log, log, index));
   const because = hasSnapshot
     ? say('because.snapshotTaken', { name: nameIn(world, actor) })
     : unlessOff(world, isJoint ? 'committedJoint' : isOthers ? 'committedByOther' : 'committed', {

@@ -3,9 +3,10 @@ import type { ProcessId } from '../../../../engine/kernel/ids';
 import type { RuleId } from '../../../../engine/kernel/protocol';
 import type { Sentence } from '../../../../engine/kernel/sentence';
 import type { Step } from '../../../../engine/kernel/trace';
-import { toArray } from '../../../../engine/kernel/vector';
-import { nameIn, processOf, type World } from '../../../../engine/kernel/world';
+import { last, toArray } from '../../../../engine/kernel/vector';
+import { processOf, type World } from '../../../../engine/kernel/world';
 import { forgottenIn } from '../../../shared/forgotten';
+import { wipedBefore } from '../../../shared/wiped-before';
 import type { SafetyRule } from '../../model/rules';
 import type { Raft } from '../../model/state';
 import { forcedBlame } from './forced-list';
@@ -88,14 +89,15 @@ export function logRuleOff({ setup }: Pick<World<Raft>, 'setup'>): Sentence | nu
 
 /** Raft relies on what the disks keep. So if the rules about the log are on and a property is broken, a lost or changed disk is the reason. */
 export function lostDisk(past: Past<Raft>): Sentence | null {
-  const wiped = toArray(past.interventions).find(({ act }) => act.type === 'wipe')?.act;
-  if (past.violations.length === 0 || logRuleOff(past) !== null) return null;
+  const newest = last(past.violations);
+  if (newest === undefined || logRuleOff(past) !== null) return null;
+  const who = wipedBefore(past, newest.step);
   // A read that does not ask a majority can be old without any loss.
   const isReadSafe = !['lease', 'leader', 'follower'].includes(past.setup.config.reads);
   const first = toArray(past.violations).find(({ invariant }) => isReadSafe || invariant !== 'fresh-reads');
   const lost = first && forgottenIn(past).findLast(({ step }) => step <= first.step);
-  const forced = first && forcedBlame(past, wiped !== undefined || lost !== undefined);
+  const forced = first && forcedBlame(past, who.length > 0 || lost !== undefined);
   if (forced) return forced;
-  if (wiped?.type === 'wipe') return say('because.wiped', { name: nameIn(past, wiped.process) });
+  if (who.length > 0) return say('because.wiped', { who, count: who.length });
   return first && lost ? (lossBehind(past, first) ?? blame(lost)) : null;
 }

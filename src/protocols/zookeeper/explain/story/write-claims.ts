@@ -293,7 +293,8 @@ function whyCommitted(world: World<ZooKeeper>, zxid: Zxid): Sentence {
       (last(server.disk.stable.history)?.zxid ?? 0) < zxid,
   );
   if (slow !== undefined) return surprise('slowDisk', { name: nameIn(world, slow.id) });
-  const far = unawaitedFar(world, config.voters, ({ disk }) => hasWrite(disk.stable.history, zxid));
+  const far =
+    leader && unawaitedFar(world, leader.id, config.voters, ({ disk }) => hasWrite(disk.stable.history, zxid));
   if (far !== null) return far;
   const values = { zxid: shortZxid(zxid) };
   if (config.groups !== null) return say('because.committedByGroups', values);
