@@ -4,17 +4,22 @@ import type { Sentence } from '../kernel/sentence';
 import type { Trace } from '../kernel/trace';
 import type { ClientRequest, World } from '../kernel/world';
 
-/** What a client has heard of its request. After `noAnswer` its connection is closed, so it will never know. */
-export type Heard = 'waiting' | 'ok' | 'refused' | 'noAnswer';
+/**
+ * What a client has heard of its request. `begun` is an answer that confirms only the start, and no other follows.
+ * After `noAnswer` its connection is closed, so it will never know.
+ */
+export type Heard = 'waiting' | 'ok' | 'begun' | 'refused' | 'noAnswer';
 
 /**
  * What is true of a request at one step. It never predicts. `lost` means that it was confirmed, and is gone.
+ * `partlyLost` means that `count` processes lack their parts for good, and others have theirs. `name` is the first that lacks one.
  * A read is `stale` if it has missed a write that was confirmed before it began.
  * `how` picks the protocol's word for `dropped`. `stillInLog`: it can no longer commit, but a running server has not removed it yet.
  */
 export type Fate =
-  | { readonly type: 'dropped'; readonly how?: 'aborted' | 'compensated' | 'cancelled' | 'stillInLog' }
+  | { readonly type: 'dropped'; readonly how?: 'aborted' | 'compensated' | 'cancelled' | 'failed' | 'stillInLog' }
   | { readonly type: 'tookEffect' | 'halfDone' | 'inconsistent' | 'otherValue' | 'lost' | 'stale' }
+  | { readonly type: 'partlyLost'; readonly name: string; readonly count: number }
   | { readonly type: 'blocked'; readonly count: number };
 
 /** One request as its client knows it, and as it really is. */
@@ -38,7 +43,11 @@ export interface Receipt {
 }
 
 /** The part of a receipt that only its protocol knows. The default name is the label of the request. */
-export type Truth = Pick<Receipt, 'fate'> & Partial<Pick<Receipt, 'name' | 'entry'>> & { readonly isRead?: boolean };
+export interface Truth extends Pick<Receipt, 'fate'>, Partial<Pick<Receipt, 'name' | 'entry'>> {
+  readonly isRead?: boolean;
+  /** Its client has got an OK that confirms only the start. */
+  readonly isOnlyBegun?: boolean;
+}
 
 /** Whether a write could commit now. `stuck` means that no election can help. */
 export type Availability = 'writable' | 'recovering' | 'stuck';

@@ -129,6 +129,7 @@ function outcomeOf({ entry, trace }: Recording, apart: readonly string[]): Outco
       return fate.type;
     case 'inconsistent':
     case 'lost':
+    case 'partlyLost':
       return 'inconsistent';
     case 'blocked': {
       const isOneApart = (state: string): boolean =>

@@ -4,7 +4,7 @@ import type { Past } from '../contract/story';
 import type { ProtocolTypes } from '../kernel/protocol';
 import type { Sentence } from '../kernel/sentence';
 import { isOpen } from './interrupted';
-import { fateText, lastReceipts, tagOf } from './receipts';
+import { fateText, isLoss, lastReceipts, tagOf } from './receipts';
 
 export type Words = (sentence: Sentence) => string;
 
@@ -14,6 +14,7 @@ type NamedReceipt = Receipt & { readonly isEarlier?: boolean };
 const ranks: readonly (Fate['type'] | 'open')[] = [
   'inconsistent',
   'lost',
+  'partlyLost',
   'blocked',
   'halfDone',
   'tookEffect',
@@ -26,7 +27,7 @@ const mostNamed = 2;
 
 const typeOf = ({ fate }: Receipt): (typeof ranks)[number] => fate?.type ?? 'open';
 
-export const isAlarm = ({ fate }: Receipt): boolean => fate?.type === 'inconsistent' || fate?.type === 'lost';
+export const isAlarm = ({ fate }: Receipt): boolean => fate?.type === 'inconsistent' || isLoss(fate);
 
 /** A fate that the client's answer implies is no news, such as that of a confirmed write that stays. */
 export const isNews = (receipt: Receipt): boolean => isOpen(receipt) || tagOf(receipt) !== null;

@@ -27,7 +27,7 @@ export function receiptOf<P extends ProtocolTypes>(
     target: asked.target,
     name: truth.name ?? requestLabel(portrait, asked.request),
     askedAt: asked.step,
-    heard: heardByStatus[status],
+    heard: truth.isOnlyBegun ? 'begun' : heardByStatus[status],
     heardAt: asked.outcome?.step ?? null,
     answer: status === 'error' ? error : truth.isRead || truth.fate?.type === 'otherValue' ? value : null,
     fate: truth.fate,
@@ -37,6 +37,9 @@ export function receiptOf<P extends ProtocolTypes>(
 
 const withLoss = (receipt: Receipt): Receipt =>
   receipt.heard === 'ok' && receipt.fate?.type === 'dropped' ? { ...receipt, fate: { type: 'lost' } } : receipt;
+
+/** Whether a request that had taken effect, or was confirmed, is gone as a whole or in part. */
+export const isLoss = (fate: Fate | null): boolean => fate?.type === 'lost' || fate?.type === 'partlyLost';
 
 /** The receipts of the newest requests, the oldest first. */
 export function lastReceipts<P extends ProtocolTypes>(
@@ -76,7 +79,7 @@ export interface Tag {
 }
 
 const impliedBy: Partial<Record<Heard, Fate['type']>> = { ok: 'tookEffect', refused: 'dropped' };
-const redFates: readonly Fate['type'][] = ['blocked', 'inconsistent', 'lost'];
+const redFates: readonly Fate['type'][] = ['blocked', 'inconsistent', 'lost', 'partlyLost'];
 
 /** What is true of a request. Null if that is not known, or if the answer says it already. */
 export function tagOf({ heard, fate }: Pick<Receipt, 'heard' | 'fate'>): Tag | null {

@@ -14,6 +14,7 @@ import { latestTimeout } from './failed-rounds';
 import { type Speech, silence, speak } from './speech';
 import { type Fold, withTimeoutCause } from './timeout-claims';
 import { tellWaiting, type WaitStatus } from './waiting';
+import { writableTimes } from './writable-times';
 
 /** What the page tells about a run: its sentences, and what the time line shows for each process. */
 export interface Telling {
@@ -246,9 +247,7 @@ function addMoment<P extends ProtocolTypes>(draft: Draft<P>, past: Past<P>, stor
   draft.places = places;
   const name = story.period(world);
   if (!isEqual(name, last(telling.periods)?.name)) telling.periods = push(telling.periods, { at: world.now, name });
-  const isWritable = story.receipts?.availability?.(world) === 'writable';
-  const wasWritable = telling.writable.length % 2 === 1;
-  if (isWritable !== wasWritable) telling.writable = push(telling.writable, world.now);
+  telling.writable = writableTimes(telling.writable, past, story);
   draft.tallies = story.tallies(world).map(countedIn).join();
 }
 

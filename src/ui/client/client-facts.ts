@@ -7,7 +7,15 @@ import { positionOf, processOf } from '../../engine/kernel/world';
 import type { AnyTrace } from '../../engine/runs/any-trace';
 import { facesIn } from '../../engine/story/faces-in';
 import { type Outage, outageOf, outageText } from '../../engine/story/outage';
-import { answerDetail, heardText, lastCallOf, lastReceipts, tagOf } from '../../engine/story/receipts';
+import {
+  answerDetail,
+  fateText,
+  heardText,
+  isLoss,
+  lastCallOf,
+  lastReceipts,
+  tagOf,
+} from '../../engine/story/receipts';
 import type { Telling } from '../../engine/story/telling';
 
 export interface WireEnd {
@@ -110,8 +118,8 @@ export function currentReceipts(receipts: readonly Receipt[]): readonly Receipt[
 
 /** The outage. The alarm about a lost write replaces it, unless that receipt is the newest and has its own tag. */
 export function noteOf({ receipts, isInRow, outage }: ClientFacts, now: Instant, t: Translate): Note | null {
-  const lost = !isInRow && receipts.slice(0, -1).findLast(({ fate }) => fate?.type === 'lost');
-  if (lost) return { label: t(lost.name), value: t('story.fate.lost'), isRed: true };
+  const lost = isInRow ? undefined : receipts.slice(0, -1).findLast(({ fate }) => isLoss(fate));
+  if (lost?.fate) return { label: t(lost.name), value: t(fateText(lost.fate)), isRed: true };
   if (outage === null) return null;
   const { label, value } = outageText(outage, now);
   return { label: t(label), value: t(value), isRed: outage.state !== 'over' };

@@ -2,7 +2,7 @@ import type { JSX, SVGProps } from 'react';
 import type { Heard, Receipt } from '../../engine/contract/receipt';
 import type { Translate } from '../../engine/i18n/translator';
 import { useWords } from '../../engine/i18n/use-words';
-import { tagOf } from '../../engine/story/receipts';
+import { isLoss, tagOf } from '../../engine/story/receipts';
 import { cutTo, textWidth } from '../../engine/text/text-width';
 import { eraColour, paintOf } from '../stage/era-colour';
 import { heardSigns } from './signs';
@@ -55,8 +55,7 @@ export const HeardLine = ({ heard, text, x, y, font, room }: HeardLineProps): JS
 
 /** The edge of a receipt is dashed while the client waits, and red if a confirmed write is gone. */
 export function Slip({ receipt, ...frame }: SVGProps<SVGRectElement> & { readonly receipt: Receipt }): JSX.Element {
-  if (receipt.fate?.type === 'lost')
-    return <rect {...frame} fill="var(--bad-soft)" stroke="var(--bad)" strokeWidth="2" />;
+  if (isLoss(receipt.fate)) return <rect {...frame} fill="var(--bad-soft)" stroke="var(--bad)" strokeWidth="2" />;
   const edge = receipt.heard === 'waiting' ? { stroke: 'var(--ink-2)', strokeDasharray: '4 3' } : {};
   return <rect fill="none" {...frame} {...edge} />;
 }

@@ -1,7 +1,9 @@
 import type { Fate, Receipts } from '../../../engine/contract/receipt';
 import type { Past } from '../../../engine/contract/story';
+import type { ProcessId } from '../../../engine/kernel/ids';
 import { at, toArray } from '../../../engine/kernel/vector';
 import { type ClientRequest, isRunning, processOf } from '../../../engine/kernel/world';
+import { comingMessages } from '../../shared/receipts/coming-messages';
 import { handlingOf, partlyGone, targetWhileWaiting, wipedSince } from '../../shared/receipts/request-history';
 import { orderService, recordOf, type Shop, services } from '../model/state';
 import { diskOf } from './situation';
@@ -20,28 +22,53 @@ function fateOf(past: Past<Shop>, asked: ClientRequest<Shop>): Fate | null {
     return outcome === null ? null : { type: 'dropped' };
   const isErased = wipedSince(past, step).includes(target);
   if (request.type === 'take') return { type: isErased ? 'dropped' : 'tookEffect' };
-  if (isErased && outcome?.type === 'answered') return { type: 'dropped' };
+  if (isErased) return fateOfErasedOrder(past, asked, written.orders.length);
   // After a wipe the numbers start again, so a record of a service can belong to either of two orders.
-  return wipedSince(past, -1).includes(target) ? null : fateOfOrder(past, asked, written.orders.length);
+  return wipedSince(past, -1).includes(target) ? null : fateOfOrder(past, written.orders.length);
 }
 
-function fateOfOrder(past: Past<Shop>, asked: ClientRequest<Shop>, order: number): Fate | null {
+/** The order service has lost the order, and the other services keep what they have done for it. */
+function fateOfErasedOrder(past: Past<Shop>, { step, outcome }: ClientRequest<Shop>, order: number): Fate | null {
+  const all = toArray(past.milestones).filter((each) => each.step >= step && each.facts.order === order);
+  // A later order can get the same number.
+  const wipe = toArray(past.interventions).find(
+    (each) => each.step > step && each.act.type === 'wipe' && each.act.process === orderService,
+  );
+  const next = all.find((each) => each.process === orderService && each.step > Number(wipe?.step));
+  const own = all.filter((each) => each.step < (next?.step ?? past.steps.length));
+  const hasPart = (id: ProcessId): boolean => {
+    const change = own.findLast(({ process, milestone }) => process === id && changes.includes(milestone));
+    return change !== undefined && takings.includes(change.milestone) && !wipedSince(past, change.step).includes(id);
+  };
+  const lacking = services.filter((id) => !hasPart(id));
+  if (lacking.length < services.length)
+    return partlyGone(past, [orderService, ...lacking], past.head.world.processes.length);
+  const canArrive =
+    next === undefined && comingMessages(past.head.world).some((each) => each.order === order && 'amount' in each);
+  return outcome?.type === 'answered' && !canArrive ? { type: 'dropped' } : null;
+}
+
+const takings: readonly string[] = ['applied', 'tried', 'confirmed'];
+const changes: readonly string[] = [...takings, 'compensated', 'released'];
+
+function fateOfOrder(past: Past<Shop>, order: number): Fate | null {
   const { world } = past.head;
   if (isMiscounted(past, order)) return { type: 'inconsistent' };
   const { orders, calls } = diskOf(world, orderService);
   const status = at(orders, order - 1)?.status;
   const states = services.map((id) => recordOf(diskOf(world, id), order)?.state);
-  const spent = states.filter((state) => state === 'applied' || state === 'confirmed').length;
-  const hasChanges = spent > 0 || states.includes('tried');
+  const lacking = services.filter((_, i) => states[i] !== 'applied' && states[i] !== 'confirmed');
+  const hasChanges = lacking.length < services.length || states.includes('tried');
   if (status === 'cancelled') {
     const how = isCompensated(past, order) ? 'compensated' : 'cancelled';
     return hasChanges ? { type: 'inconsistent' } : { type: 'dropped', how };
   }
   if (status === 'pending' || status === 'cancelling') return hasChanges ? { type: 'halfDone' } : null;
-  if (spent === services.length) return { type: 'tookEffect' };
+  if (lacking.length === 0) return { type: 'tookEffect' };
   const caller = processOf(world, orderService);
   const unsaved = isRunning(caller) ? [...caller.state.context.database.calls, ...caller.state.context.unwritten] : [];
-  return [...calls, ...unsaved].some(({ call }) => call.order === order) ? { type: 'halfDone' } : partlyGone(asked);
+  const isOwed = [...calls, ...unsaved].some(({ call }) => call.order === order);
+  return isOwed ? { type: 'halfDone' } : partlyGone(past, lacking, world.processes.length);
 }
 
 const isCompensated = ({ milestones }: Past<Shop>, order: number): boolean =>

@@ -1,10 +1,19 @@
 import type { Fate } from '../../../engine/contract/receipt';
+import { assert } from '../../../engine/kernel/assert';
+import { isOutsideAssumptions } from '../../../engine/kernel/assumptions';
 import type { ProcessId } from '../../../engine/kernel/ids';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
 import { worldAt } from '../../../engine/kernel/run';
 import type { Step, Trace } from '../../../engine/kernel/trace';
 import { at, lowerBound, slice, toArray } from '../../../engine/kernel/vector';
-import { type ClientRequest, isRunning, type Process, processOf, type World } from '../../../engine/kernel/world';
+import {
+  type ClientRequest,
+  isRunning,
+  nameIn,
+  type Outcome,
+  type Process,
+  processOf,
+} from '../../../engine/kernel/world';
 
 const processesBefore = new WeakMap<object, unknown>();
 
@@ -41,13 +50,38 @@ export const wipedSince = <P extends ProtocolTypes>({ interventions }: Trace<P>,
     lowerBound(interventions, ({ step }) => step > first),
   ).flatMap(({ act }) => (act.type === 'wipe' ? act.process : []));
 
-/** The fate of a committed transaction that has lost a part of its changes. */
-export const partlyGone = <P extends ProtocolTypes>({ outcome }: ClientRequest<P>): Fate => ({
-  type: outcome?.type === 'answered' ? 'lost' : 'inconsistent',
-});
+/** The fate of a request whose part is gone at some processes. If it is gone at all of its `parts`, nothing is left of it. */
+export function partlyGone<P extends ProtocolTypes>(past: Trace<P>, goneAt: readonly ProcessId[], parts: number): Fate {
+  const [first] = goneAt;
+  assert(first !== undefined, 'a process has lost its part');
+  if (goneAt.length === parts) return { type: 'dropped' };
+  return { type: 'partlyLost', name: nameIn(past, first), count: goneAt.length };
+}
 
-/** The fate of a write that can no longer commit. While a running server has it, its card still shows it. */
-export const ruledOut = <P extends ProtocolTypes>(world: World<P>, hasIt: (server: Process<P>) => boolean): Fate =>
-  world.processes.some((each) => isRunning(each) && hasIt(each))
+/** A write that the newest committed log lacks. */
+interface MissingWrite<P extends ProtocolTypes> {
+  /** Whether its client has got an OK. Then its absence is a loss, whatever happens later. */
+  readonly isConfirmed: boolean;
+  /** Whether any memory, disk or message still has it. */
+  hasCopy(): boolean;
+  isInLog(server: Process<P>): boolean;
+}
+
+/**
+ * The fate of a write that the protocol's rules keep from ever committing. Outside its assumptions, any copy can bring the write back,
+ * so the outcome is open. While a running server has it, its card still shows it.
+ */
+export function ruledOut<P extends ProtocolTypes>(past: Trace<P>, write: MissingWrite<P>): Fate | null {
+  if (!write.isConfirmed && isOutsideAssumptions(past) && write.hasCopy()) return null;
+  return past.head.world.processes.some((each) => isRunning(each) && write.isInLog(each))
     ? { type: 'dropped', how: 'stillInLog' }
     : { type: 'dropped' };
+}
+
+/** Whether the client has got an answer without an error. */
+export const isConfirmed = ({ outcome }: { readonly outcome: Outcome<Answering> | null }): boolean =>
+  outcome?.type === 'answered' && outcome.result.error === null;
+
+interface Answering extends ProtocolTypes {
+  result: { readonly error: string | null };
+}

@@ -2,6 +2,7 @@ import type { Sentence } from '../../../../engine/kernel/sentence';
 import { last, toArray } from '../../../../engine/kernel/vector';
 import { comingMessages } from '../../../shared/receipts/coming-messages';
 import { transactionId } from '../../model/messages';
+import type { CommitProcess } from '../../model/processes';
 import { contextOf } from '../../model/processes';
 import { decisionIn } from '../../model/records';
 import { type CommitPast, courseOf, decisionsIn } from './course';
@@ -24,6 +25,8 @@ export function outcome(past: CommitPast): Sentence | null {
 
 /** No memory, disk or message has the transaction, so it will never be decided. */
 export const isForgotten = ({ head: { world } }: CommitPast, tx: number): boolean =>
-  world.processes.every(
-    (each) => contextOf(each)?.tx !== tx && each.disk.stable.log.every((record) => record.tx !== tx),
-  ) && !comingMessages(world).some((message) => message.tx === tx);
+  !world.processes.some((each) => knowsOf(each, tx)) && !comingMessages(world).some((message) => message.tx === tx);
+
+/** Whether a process has a transaction in its memory or on its disk. */
+export const knowsOf = (process: CommitProcess, tx: number): boolean =>
+  contextOf(process)?.tx === tx || process.disk.stable.log.some((record) => record.tx === tx);

@@ -1,19 +1,20 @@
 import type { Fate, Receipts } from '../../../../engine/contract/receipt';
 import { stopsProcess } from '../../../../engine/kernel/act';
+import { isOutsideAssumptions } from '../../../../engine/kernel/assumptions';
 import type { ProcessId, StepIndex } from '../../../../engine/kernel/ids';
 import { mapGet, mapSet, type PersistentMap } from '../../../../engine/kernel/persistent-map';
 import { actorOf } from '../../../../engine/kernel/run';
 import { toArray } from '../../../../engine/kernel/vector';
 import type { ClientRequest } from '../../../../engine/kernel/world';
 import { foldSteps } from '../../../shared/receipts/fold-steps';
-import { partlyGone, wipedSince } from '../../../shared/receipts/request-history';
+import { isConfirmed, partlyGone, wipedSince } from '../../../shared/receipts/request-history';
 import { transactionId } from '../../model/messages';
 import { type CommitProcess, isParticipant, participantOf } from '../../model/processes';
 import { decisionIn } from '../../model/records';
 import type { AtomicCommit } from '../../model/state';
 import type { CommitPast } from './course';
 import { lostRecord } from './forgotten';
-import { isForgotten } from './outcome';
+import { isForgotten, knowsOf } from './outcome';
 import { blockedIn } from './standing';
 
 export const receipts: Receipts<AtomicCommit> = {
@@ -33,8 +34,7 @@ function fateOf(past: CommitPast, asked: ClientRequest<AtomicCommit>): Fate | nu
   const participants = world.processes.filter(isParticipant);
   const [decision, other] = new Set(world.processes.flatMap(decisionsOf));
   if (other !== undefined) {
-    const isConfirmed = asked.outcome?.type === 'answered' && asked.outcome.result.error === null;
-    const isUndone = isConfirmed && participants.every((each) => decisionsOf(each)[0] === 'abort');
+    const isUndone = isConfirmed(asked) && participants.every((each) => decisionsOf(each)[0] === 'abort');
     // In 3PC, a coordinator that is cut off can commit alone. Its disk then still has the commit.
     const isOnDisk = world.processes.some(({ disk }) => decisionIn(disk.stable.log, tx) === 'commit');
     return { type: isUndone && !isOnDisk ? 'lost' : 'inconsistent' };
@@ -44,15 +44,19 @@ function fateOf(past: CommitPast, asked: ClientRequest<AtomicCommit>): Fate | nu
     if (vote === undefined) return false;
     return wipedSince(past, vote.step).includes(id) || Number(lostRecord(past, tx, ['prepared'], id)?.step) > vote.step;
   };
-  if (decision === 'commit' && participants.some(isErased)) return partlyGone(asked);
+  const erased = decision === 'commit' ? participants.filter(isErased).map(({ id }) => id) : [];
+  if (erased.length > 0) return partlyGone(past, erased, participants.length);
   const count = blockedIn(world).filter((each) => participantOf(each)?.tx === tx).length;
   if (count > 0) return { type: 'blocked', count };
   // In 3PC, one abort settles nothing while a process with PreCommit can still commit by its timeout.
+  // Nor does it after a loss of data, because the process that aborts may have voted Yes.
   const mayCommit = (each: CommitProcess): boolean =>
     decisionsOf(each).length === 0 &&
-    events.some(
-      ({ process, type, step }) => process === each.id && type === 'precommit' && !hasStoppedSince(past, each.id, step),
-    );
+    ((isOutsideAssumptions(past) && knowsOf(each, tx)) ||
+      events.some(
+        ({ process, type, step }) =>
+          process === each.id && type === 'precommit' && !hasStoppedSince(past, each.id, step),
+      ));
   if (decision === 'abort' && asked.outcome?.type !== 'answered' && world.processes.some(mayCommit)) return null;
   if (decision !== undefined)
     return decision === 'commit' ? { type: 'tookEffect' } : { type: 'dropped', how: 'aborted' };

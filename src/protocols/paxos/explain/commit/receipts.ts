@@ -1,4 +1,5 @@
 import type { Fate, Receipts } from '../../../../engine/contract/receipt';
+import { isOutsideAssumptions } from '../../../../engine/kernel/assumptions';
 import { toArray } from '../../../../engine/kernel/vector';
 import { type ClientRequest, processOf, type World } from '../../../../engine/kernel/world';
 import { isInReach } from '../../../shared/faults/wait';
@@ -31,11 +32,14 @@ function fateOf(past: CommitPast, asked: ClientRequest<PaxosCommit>): Fate | nul
   );
   const [decision, other] = new Set([outcomeIn(past).decision ?? [], decided].flat());
   if (other !== undefined) return { type: 'inconsistent' };
-  const isErased = world.processes.some((each) => each.kind === 'participant' && stableOf(each).vote === null);
-  if (decision === 'commit' && isErased) return partlyGone(asked);
+  const participants = world.processes.filter(({ kind }) => kind === 'participant');
+  const erased = participants.flatMap((each) => (stableOf(each).vote === null ? each.id : []));
+  if (decision === 'commit' && erased.length > 0) return partlyGone(past, erased, participants.length);
   const count = blockedIn(world).length;
   if (count > 0) return { type: 'blocked', count };
   if (decision === undefined) return null;
+  // Acceptors that have lost their votes can choose again, and a participant in doubt would obey.
+  if (decision === 'abort' && isOutsideAssumptions(past) && participants.some(isInDoubt)) return null;
   return decision === 'commit' ? { type: 'tookEffect' } : { type: 'dropped', how: 'aborted' };
 }
 

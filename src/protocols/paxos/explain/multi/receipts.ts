@@ -2,7 +2,7 @@ import type { Fate, Receipts } from '../../../../engine/contract/receipt';
 import type { Past } from '../../../../engine/contract/story';
 import type { ClientRequest, World } from '../../../../engine/kernel/world';
 import { comingMessages } from '../../../shared/receipts/coming-messages';
-import { ruledOut, targetWhileWaiting } from '../../../shared/receipts/request-history';
+import { isConfirmed, ruledOut, targetWhileWaiting } from '../../../shared/receipts/request-history';
 import { type Command, voteIn } from '../../model/multi/slots';
 import type { MultiPaxos } from '../../model/multi/state';
 import { hopelessPhase } from '../in-vain';
@@ -35,8 +35,13 @@ function fateOf(past: Past<MultiPaxos>, asked: ClientRequest<MultiPaxos>): Fate 
   const isOwn = (command: Command | null): boolean => command?.request === asked.id;
   const chosen = [chosenCommand(world, slot) ?? [], votes.filter((vote) => vote.chosen)].flat();
   if (chosen.some(isOwn)) return { type: chosen.every(isOwn) ? 'tookEffect' : 'inconsistent' };
-  if (chosen.length === 0 && (votes.some(isOwn) || sentCommands(world).some(isOwn))) return null;
-  return ruledOut(world, (server) => isOwn(voteIn(stableOf(server).slots, slot)));
+  const hasCopy = (): boolean => votes.some(isOwn) || sentCommands(world).some(isOwn);
+  if (chosen.length === 0 && hasCopy()) return null;
+  return ruledOut(past, {
+    isConfirmed: isConfirmed(asked),
+    hasCopy,
+    isInLog: (server) => isOwn(voteIn(stableOf(server).slots, slot)),
+  });
 }
 
 /** The commands in messages, and in the promises that a future leader has collected. */

@@ -1,4 +1,4 @@
-import { erasesDisk } from '../../../../engine/kernel/act';
+import { isOutsideAssumptions } from '../../../../engine/kernel/assumptions';
 import { isShipped } from '../../../../engine/kernel/code';
 import { worldAt } from '../../../../engine/kernel/run';
 import { toArray } from '../../../../engine/kernel/vector';
@@ -10,6 +10,7 @@ import { contextOf } from '../cluster';
 import { entryName } from './entry-name';
 import type { Event } from './event';
 import type { Claim } from './kinds';
+import { hasCopy } from './receipts';
 import { claimOf, say } from './say';
 
 /**
@@ -19,19 +20,20 @@ import { claimOf, say } from './say';
 export function lostWrites({ past, world, actor }: Event, log: Log, since: number): Claim | null {
   if (!isShipped(past.setup)) return null;
   const term = contextOf(processOf(world, actor))?.stable.term ?? 0;
+  // Outside Raft's assumptions, a committed entry can be missing too, and any copy can bring a write back.
+  const isInside = !isOutsideAssumptions(past);
   const lost = toArray(world.requests).flatMap(({ id, request, target, step, outcome }) => {
     if (!isWrite(request) || outcome?.type !== 'lost') return [];
     const taken = contextOf(processOf(worldAt(past, step), target))?.waiting.find((each) => each.request === id);
     if (taken === undefined || taken.term < since || taken.term >= term) return [];
-    const isKept = taken.index <= log.base.index || hasEntry(log, { ...taken, command: request });
+    const entry = { ...taken, command: request };
+    const isKept = taken.index <= log.base.index || (isInside ? hasEntry(log, entry) : hasCopy(world, entry));
     return isKept ? [] : [entryName(request, taken.term)];
   });
   const newest = lost.at(-1);
   if (newest === undefined) return null;
   const count = lost.length;
-  // Only an erased disk can undo what was committed.
-  const isErased = toArray(past.interventions).some(({ act }) => erasesDisk(act));
-  const fate = isErased ? 'gone' : 'uncommitted';
+  const fate = isInside ? 'uncommitted' : 'gone';
   return claimOf(
     'lostWrites',
     null,

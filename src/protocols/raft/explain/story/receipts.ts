@@ -4,11 +4,12 @@ import type { Step } from '../../../../engine/kernel/trace';
 import { at, lowerBound, slice } from '../../../../engine/kernel/vector';
 import type { ClientRequest, World } from '../../../../engine/kernel/world';
 import { comingMessages } from '../../../shared/receipts/coming-messages';
-import { actorBefore, ruledOut } from '../../../shared/receipts/request-history';
+import { actorBefore, isConfirmed, ruledOut } from '../../../shared/receipts/request-history';
 import type { Command } from '../../model/commands';
 import { hasEntry, type Log, type Position, termAt } from '../../model/log';
 import type { Raft } from '../../model/state';
 import { stableOf } from '../cluster';
+import { truthOfHandover } from './handover-receipt';
 import { canAnyWin, canCommit, learnedBy, overviewOf } from './overview';
 import { isStale, positionOfRequest } from './stale-read';
 import { allColoured } from './term-colours';
@@ -18,8 +19,8 @@ type Placed = Position & { readonly command: Command | null };
 export const receipts: Receipts<Raft> = {
   truth(past, asked) {
     const { request, outcome } = asked;
-    if (request.type === 'get' || request.type === 'transfer')
-      return { fate: isStale(past, asked) ? { type: 'stale' } : null, isRead: true };
+    if (request.type === 'get') return { fate: isStale(past, asked) ? { type: 'stale' } : null, isRead: true };
+    if (request.type === 'transfer') return truthOfHandover(past, asked, request.to);
     const position = positionOfRequest(past, asked);
     if (position === undefined) {
       const hasFailed = outcome !== null && (outcome.type === 'lost' || outcome.result.error !== null);
@@ -50,9 +51,15 @@ function fateOf(past: Past<Raft>, asked: ClientRequest<Raft>, entry: Placed): Fa
     )
   )
     return null;
+  const missing = (): Fate | null =>
+    ruledOut(past, {
+      isConfirmed: isConfirmed(asked),
+      hasCopy: () => hasCopy(world, entry) || (commit !== null && isInAnySnapshot(world, entry)),
+      isInLog: (server) => hasEntry(stableOf(server).log, entry),
+    });
   // A snapshot does not list its entries. Once a property is broken, it can come from another history.
-  if (entry.index <= log.base.index)
-    return past.violations.length > 0 ? null : { type: commit ? 'tookEffect' : 'dropped' };
+  if (entry.index <= log.base.index && past.violations.length > 0) return null;
+  if (entry.index <= log.base.index) return commit ? { type: 'tookEffect' } : missing();
   if (hasEntry(log, entry)) return commit || index >= entry.index ? { type: 'tookEffect' } : null;
   // Once the logs have forked, a commit elsewhere does not stop the leader that has this entry.
   const leading = overviewOf(world).leader?.context.stable.log;
@@ -60,7 +67,7 @@ function fateOf(past: Past<Raft>, asked: ClientRequest<Raft>, entry: Placed): Fa
     return commit && { type: 'tookEffect' };
   // The terms in a log never decrease, so no log can have it after a newer entry.
   const isRuledOut = isLeaders || index >= entry.index || Number(termAt(log, index)) > entry.term;
-  if (isRuledOut || !hasCopy(world, entry)) return ruledOut(world, (server) => hasEntry(stableOf(server).log, entry));
+  if (isRuledOut || !hasCopy(world, entry)) return missing();
   return commit && { type: 'tookEffect' };
 }
 
@@ -84,7 +91,11 @@ function commitOf(past: Past<Raft>, asked: ClientRequest<Raft>, entry: Placed): 
   return null;
 }
 
-const hasCopy = (world: World<Raft>, entry: Placed): boolean =>
+const isInAnySnapshot = ({ processes }: World<Raft>, { index }: Position): boolean =>
+  processes.some((server) => index <= stableOf(server).log.base.index);
+
+/** Whether any log, disk or message has the entry. */
+export const hasCopy = (world: World<Raft>, entry: Placed): boolean =>
   world.processes.some((server) =>
     [stableOf(server), server.disk.stable, server.disk.writing?.stable].some(
       (each) => each && hasEntry(each.log, entry),

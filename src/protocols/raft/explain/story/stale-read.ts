@@ -1,7 +1,7 @@
 import type { Past } from '../../../../engine/contract/story';
 import { toArray } from '../../../../engine/kernel/vector';
 import type { ClientRequest } from '../../../../engine/kernel/world';
-import { targetWhileWaiting } from '../../../shared/receipts/request-history';
+import { isConfirmed, targetWhileWaiting } from '../../../shared/receipts/request-history';
 import { answeredBefore, isAnswered } from '../../../shared/receipts/stale-read';
 import { writeIn } from '../../model/commands';
 import { isUpToDate, type Position } from '../../model/log';
@@ -31,8 +31,6 @@ export function isStale(past: Past<Raft>, asked: Asked): boolean {
 /** Where the server of a request has put it into its log. */
 export const positionOfRequest = (past: Past<Raft>, asked: Asked): Position | undefined =>
   contextOf(targetWhileWaiting(past, asked))?.waiting.find(({ request }) => request === asked.id);
-
-const isConfirmed = (asked: Asked): boolean => isAnswered(asked) && asked.outcome.result.error === null;
 
 /** Only its answer tells what an increment has written. */
 function canWrite(asked: Asked, value: string | null): boolean {

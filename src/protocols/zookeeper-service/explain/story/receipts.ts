@@ -5,6 +5,7 @@ import type { Sentence } from '../../../../engine/kernel/sentence';
 import type { ClientRequest } from '../../../../engine/kernel/world';
 import { isInReach } from '../../../shared/faults/wait';
 import { comingMessages } from '../../../shared/receipts/coming-messages';
+import { isConfirmed } from '../../../shared/receipts/request-history';
 import { type Proposed, proposalsSince } from '../../../zookeeper/explain/story/proposals';
 import { truthOfProposal } from '../../../zookeeper/explain/story/receipts';
 import { isQuorum } from '../../../zookeeper/model/quorum-verifier';
@@ -26,7 +27,8 @@ export const receipts: Receipts<Service> = {
     const named = path === '' ? {} : { name: nameOf(words[0] ?? '', path) };
     if (effect !== 'writes') return { ...named, fate: null, isRead: effect === 'reads' };
     if (!isOneCall) return { ...named, fate: fateOfCalls(past, asked) };
-    return { ...named, ...truthOfCall(past, asked.step, hasFailed(asked), ({ request }) => request === asked.id) };
+    const status = { isConfirmed: isConfirmed(asked), isFailed: hasFailed(asked) };
+    return { ...named, ...truthOfCall(past, asked.step, status, ({ request }) => request === asked.id) };
   },
   /** After a reconfig, only the servers know the voters by which they count. */
   availability(world) {
@@ -47,8 +49,8 @@ export const receipts: Receipts<Service> = {
     const { call, xid, ...known } = own;
     const isMeant: IsMeant = (each) =>
       each.request === noRequest && each.xid === xid && (each.client ?? target) === target;
-    const isFailed = own.heard === 'refused' || own.heard === 'noAnswer';
-    const truth = isWrite(call) ? truthOfCall(past, own.askedAt, isFailed, isMeant) : null;
+    const status = { isConfirmed: own.heard === 'ok', isFailed: own.heard === 'refused' || own.heard === 'noAnswer' };
+    const truth = isWrite(call) ? truthOfCall(past, own.askedAt, status, isMeant) : null;
     const name = nameOf(verbOf(call.type), pathOf(call) ?? '');
     return { ...known, id: noRequest, target, name, fate: truth?.fate ?? null, entry: truth?.entry ?? null };
   },
@@ -62,6 +64,8 @@ const nameOf = (verb: string, path: string): Sentence => ({
 const hasFailed = ({ outcome }: ClientRequest<Service>): boolean =>
   outcome !== null && (outcome.type === 'lost' || outcome.result.error !== null);
 
+type Status = Readonly<Record<'isConfirmed' | 'isFailed', boolean>>;
+
 function* proposalsOf(past: Past<Service>, since: StepIndex, isMeant: IsMeant): Generator<Proposed> {
   for (const each of proposalsSince(withServersOnly(past), since)) {
     const asker = askerOf(each.txn);
@@ -74,10 +78,18 @@ const canArrive = ({ head }: Past<Service>, isMeant: IsMeant): boolean =>
     each.type === 'CALL' ? isMeant(each) : each.type === 'REQUEST' && isMeant(each.asker),
   );
 
-function truthOfCall(past: Past<Service>, since: StepIndex, isFailed: boolean, isMeant: IsMeant): Truth {
+function truthOfCall(
+  past: Past<Service>,
+  since: StepIndex,
+  { isConfirmed, isFailed }: Status,
+  isMeant: IsMeant,
+): Truth {
   const [proposed] = proposalsOf(past, since, isMeant);
   if (proposed !== undefined)
-    return truthOfProposal(withServersOnly(past), proposed, errorIn(proposed.txn.body) !== null);
+    return truthOfProposal(withServersOnly(past), proposed, {
+      fails: errorIn(proposed.txn.body) !== null,
+      isConfirmed,
+    });
   return { fate: isFailed && !canArrive(past, isMeant) ? { type: 'dropped' } : null };
 }
 
@@ -87,7 +99,10 @@ function fateOfCalls(past: Past<Service>, asked: ClientRequest<Service>): Fate |
   if (asked.outcome === null || canArrive(past, isMeant)) return null;
   const fates = [...proposalsOf(past, asked.step, isMeant)]
     .filter(({ txn }) => errorIn(txn.body) === null)
-    .map((each) => truthOfProposal(withServersOnly(past), each, false).fate?.type);
+    .map(
+      (each) =>
+        truthOfProposal(withServersOnly(past), each, { fails: false, isConfirmed: !hasFailed(asked) }).fate?.type,
+    );
   if (fates.includes(undefined)) return null;
   if (!hasFailed(asked)) return { type: fates.includes('dropped') ? 'dropped' : 'tookEffect' };
   if (!fates.includes('tookEffect')) return { type: 'dropped' };

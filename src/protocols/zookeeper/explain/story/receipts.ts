@@ -3,7 +3,7 @@ import type { Past } from '../../../../engine/contract/story';
 import { take, type Vector } from '../../../../engine/kernel/vector';
 import type { ClientRequest, World } from '../../../../engine/kernel/world';
 import { comingMessages } from '../../../shared/receipts/coming-messages';
-import { actorBefore, ruledOut } from '../../../shared/receipts/request-history';
+import { actorBefore, isConfirmed, ruledOut } from '../../../shared/receipts/request-history';
 import { isRead } from '../../model/broadcast/requests';
 import type { Transaction } from '../../model/messages';
 import type { ZooKeeper } from '../../model/state';
@@ -33,22 +33,33 @@ function availability(world: World<ZooKeeper>): Availability {
   return majoritySide(world, up) === undefined ? 'stuck' : 'recovering';
 }
 
-function truthOfWrite(past: Past<ZooKeeper>, { id, step, outcome }: ClientRequest<ZooKeeper>): Truth {
+function truthOfWrite(past: Past<ZooKeeper>, asked: ClientRequest<ZooKeeper>): Truth {
+  const { id, step, outcome } = asked;
   const { world } = past.head;
   for (const each of proposalsSince(past, step))
-    if (each.txn.origin?.request === id) return truthOfProposal(past, each, each.txn.body.type === 'error');
+    if (each.txn.origin?.request === id)
+      return truthOfProposal(past, each, { fails: each.txn.body.type === 'error', isConfirmed: isConfirmed(asked) });
   const canArrive =
     outcome === null || comingMessages(world).some((each) => each.type === 'REQUEST' && each.origin.request === id);
   return { fate: canArrive ? null : { type: 'dropped' } };
 }
 
 /** A write that fails takes a zxid too, but its commit changes nothing. */
-export function truthOfProposal(past: Past<ZooKeeper>, proposed: Proposed, fails: boolean): Truth {
-  const { zxid } = proposed.txn;
+export function truthOfProposal(
+  past: Past<ZooKeeper>,
+  proposed: Proposed,
+  { fails, isConfirmed }: Readonly<Record<'fails' | 'isConfirmed', boolean>>,
+): Truth {
+  const { txn } = proposed;
   const type = fateOf(past, proposed);
-  const entry = { label: shortZxid(zxid), era: epochOf(zxid) };
-  if (type === 'dropped') return { entry, fate: ruledOut(past.head.world, (each) => has(logOf(each), proposed.txn)) };
-  return { entry, fate: type && { type: fails ? 'dropped' : type } };
+  const entry = { label: shortZxid(txn.zxid), era: epochOf(txn.zxid) };
+  if (type !== 'dropped') return { entry, fate: type && { type: fails ? 'dropped' : type } };
+  const fate = ruledOut(past, {
+    isConfirmed,
+    hasCopy: () => hasCopy(past.head.world, txn),
+    isInLog: (server) => has(logOf(server), txn),
+  });
+  return { entry, fate };
 }
 
 function fateOf(
