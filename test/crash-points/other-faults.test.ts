@@ -4,12 +4,17 @@ import { panelContent } from '../../src/ui/band/crash-points/panel-content';
 import { crashSheetOf, idleCluster } from './clusters';
 
 it.each([
-  ['raft', 'crash S2', 'After S1 restarts: took effect'],
-  ['raft', 'isolate S2', 'After S1 restarts: took effect'],
-  ['zookeeper', 'crash S1', 'After S3 restarts: took effect'],
-  ['multi', 'crash S2', 'After S1 restarts: took effect'],
-])('computes the act that the table of %s names, after %s', async (kind, fault, expected) => {
-  const sheet = await crashSheetOf(idleCluster(kind, { commands: `${fault}; run 100ms` }).getState());
-  const { labels, points } = panelContent(sheet, true, createTranslator('en'));
-  expect(`${labels.after}: ${points[0].outcome.after.text}`).toBe(expected);
+  ['raft', 'crash'],
+  ['raft', 'isolate'],
+  ['zookeeper', 'crash'],
+  ['multi', 'crash'],
+])('computes the act that the table of %s names, after a follower has met “%s”', async (kind, fault) => {
+  for (const seed of [1, 2, 3, 4]) {
+    const { victim } = await crashSheetOf(idleCluster(kind, { seed }).getState());
+    const commands = `${fault} ${victim === 'S2' ? 'S1' : 'S2'}; run 50ms`;
+    const sheet = await crashSheetOf(idleCluster(kind, { seed, commands }).getState());
+    const { labels, points } = panelContent(sheet, true, createTranslator('en'));
+    // The other follower needs the vote of the old leader, which alone has the write.
+    expect(`${labels.after}: ${points[0].outcome.after.text}`).toBe(`After ${victim} restarts: took effect`);
+  }
 });
