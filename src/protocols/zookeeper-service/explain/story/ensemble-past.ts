@@ -1,10 +1,12 @@
 import type { Past } from '../../../../engine/contract/story';
+import type { ProcessId } from '../../../../engine/kernel/ids';
+import { inFlight } from '../../../../engine/kernel/intervene';
 import { oncePer } from '../../../../engine/kernel/once-per';
 import type { Effect } from '../../../../engine/kernel/protocol';
 import { actorOf, worldAt } from '../../../../engine/kernel/run';
 import type { Occurrence, Step } from '../../../../engine/kernel/trace';
 import { at, emptyVector, push, slice, toArray, vectorOf } from '../../../../engine/kernel/vector';
-import type { Setup, World } from '../../../../engine/kernel/world';
+import type { World } from '../../../../engine/kernel/world';
 import type { ZooKeeperMessage } from '../../../zookeeper/model/messages';
 import type { ZooKeeper, ZooKeeperRequest } from '../../../zookeeper/model/state';
 import { noZxid } from '../../../zookeeper/model/zxid';
@@ -47,7 +49,8 @@ type History = Pick<Past<ZooKeeper>, 'steps' | 'interventions'>;
 /** The history up to each step. The story caches by step, so a step must be translated only once. */
 const histories = new WeakMap<Step<Service>, History>();
 
-function historyOf({ steps, setup }: Past<Service>): History {
+function historyOf(past: Past<Service>): History {
+  const { steps } = past;
   const upTo = (length: number): History | undefined => {
     const step = at(steps, length - 1);
     return step && histories.get(step);
@@ -56,7 +59,7 @@ function historyOf({ steps, setup }: Past<Service>): History {
   while (known > 0 && upTo(known) === undefined) known--;
   let history: History = upTo(known) ?? { steps: emptyVector(), interventions: emptyVector() };
   for (const step of slice(steps, known)) {
-    const plain = plainStep(step, setup);
+    const plain = plainStep(step, past);
     const { occurrence, index } = plain;
     const done = occurrence.type === 'act' ? { at: step.at, act: occurrence.act, step: index } : null;
     const { interventions } = history;
@@ -66,13 +69,40 @@ function historyOf({ steps, setup }: Past<Service>): History {
   return history;
 }
 
-function plainStep(step: Step<Service>, { config }: Setup<Service>): Step<ZooKeeper> {
-  const actor = actorOf(step);
-  const isOfClient = config.clients.some(({ id }) => id === actor);
-  const occurrence = isOfClient ? null : plainOccurrence(step.occurrence);
+/** The world of the servers has no clients and no links to them, so no step that is left may name one. */
+function plainStep(step: Step<Service>, past: Past<Service>): Step<ZooKeeper> {
+  const isClient = (id: ProcessId): boolean => past.setup.config.clients.some((client) => client.id === id);
+  const client = subjectsOf(step, past).find(isClient);
+  const ofServers = client === undefined ? withoutClients(step.occurrence, isClient) : null;
+  const occurrence = ofServers && plainOccurrence(ofServers);
   if (occurrence !== null) return { ...step, occurrence, effects: step.effects.map(plainEffect) };
-  const idle = { type: 'event', process: actor, event: { kind: 'timer', timer: 'tick' }, message: null, sentAt: null };
+  const process = actorOf(step) ?? client ?? past.setup.config.clients[0]?.id;
+  const idle = { type: 'event', process, event: { kind: 'timer', timer: 'tick' }, message: null, sentAt: null };
   return { ...step, occurrence: idle as Occurrence<ZooKeeper>, effects: [] };
+}
+
+/** The process of a step, or the ends of the link or of the message that its act changes. */
+function subjectsOf({ occurrence, index }: Step<Service>, past: Past<Service>): readonly ProcessId[] {
+  if (occurrence.type !== 'act') return [occurrence.process];
+  const { act } = occurrence;
+  if ('process' in act) return [act.process];
+  if ('from' in act) return [act.from, act.to];
+  if ('who' in act) return act.who;
+  if (!('message' in act)) return [];
+  const packet = inFlight(worldAt(past, index - 1)).find(({ id }) => id === act.message);
+  return packet === undefined ? [] : [packet.from, packet.to];
+}
+
+/** A partition keeps its servers. Null if it names none. */
+function withoutClients(
+  occurrence: Occurrence<Service>,
+  isClient: (id: ProcessId) => boolean,
+): Occurrence<Service> | null {
+  if (occurrence.type !== 'act' || occurrence.act.type !== 'partition') return occurrence;
+  const groups = occurrence.act.groups
+    .map((group) => group.filter((id) => !isClient(id)))
+    .filter((group) => group.length > 0);
+  return groups.length === 0 ? null : { type: 'act', act: { ...occurrence.act, groups } };
 }
 
 function plainOccurrence(occurrence: Occurrence<Service>): Occurrence<ZooKeeper> | null {
