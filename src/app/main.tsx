@@ -175,12 +175,13 @@ async function startVisit(page: PageStore, opened: Address, hasFailed: boolean):
     forgetLink,
     keepRun,
     openFiles,
+    savedRuns,
   } = await loadedVisit;
   stopTrying();
   const entered = presentAddress();
-  followHistory(page, window);
+  const onSave = followHistory(page, window, savedRuns(page));
   followUnreadLink(window);
-  keepRun(page, memory, window, { isStandIn: hasFailed, onFirstSave: () => forgetLink(window) });
+  keepRun(page, memory, window, { isStandIn: hasFailed, onFirstSave: () => forgetLink(window), onSave });
   attachFileDrop(document, (files) => void openFiles(page, files));
   attachLogPaste(document, page);
   const follow = (address: Address): void => void arriveAgain(page, address).then(() => forgetLink(window));

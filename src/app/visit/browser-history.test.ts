@@ -16,48 +16,14 @@ import { createPlayer } from '../../state/player/create-player';
 import { playerOf, stillClock } from '../../state/player/player-fixture';
 import { sourceOf } from '../../state/player/source-fixture';
 import { followHistory } from './browser-history';
-
-/** The history of a browser: its entries, and the one that is shown. */
-function browser() {
-  const entries: unknown[] = [null];
-  const hashes = [''];
-  let at = 0;
-  let listen: (event: { state: unknown }) => void = () => undefined;
-  const go = (by: number): void => {
-    at += by;
-    location.hash = hashes[at] ?? '';
-    if (at >= 0) listen({ state: entries[at] });
-  };
-  const location = { pathname: '/', search: '', hash: '' };
-  const show = (address?: string): void => {
-    if (address !== undefined) location.hash = new URL(address, 'http://localhost').hash;
-    hashes[at] = location.hash;
-  };
-  const history = {
-    get state() {
-      return entries[at];
-    },
-    pushState: (state: unknown, _: string, address?: string) => {
-      entries.splice(++at, entries.length, state);
-      show(address);
-    },
-    replaceState: (state: unknown, _: string, address?: string) => {
-      entries.splice(at, 1, state);
-      show(address);
-    },
-    go,
-  };
-  const addEventListener = (_: string, listener: typeof listen): void => {
-    listen = listener;
-  };
-  const document = { addEventListener: () => undefined, removeEventListener: () => undefined };
-  return { window: { history, location, addEventListener, document } as unknown as Window, go, hasLeft: () => at < 0 };
-}
+import { browser } from './history-fixture';
 
 beforeAll(() => {
   vi.stubGlobal('window', { matchMedia: () => ({ matches: true }) });
   return () => vi.unstubAllGlobals();
 });
+
+const nothingSaved = { has: () => false, open: async () => undefined };
 
 let page: PageStore;
 let tab: ReturnType<typeof browser>;
@@ -71,7 +37,7 @@ const newPage = () => createPage(playerOf('---\nservers: 3\n---\nrun settled\n')
 beforeEach(() => {
   page = newPage();
   tab = browser();
-  followHistory(page, tab.window);
+  followHistory(page, tab.window, nothingSaved);
 });
 
 describe('the Back button', () => {
@@ -136,7 +102,7 @@ describe('the Back button', () => {
     openInquiry(page, inquiry);
     page = newPage();
     navigate(tab.window.location.hash);
-    followHistory(page, tab.window);
+    followHistory(page, tab.window, nothingSaved);
     expect([tab.window.history.state.at, route().inquiry]).toEqual([2, inquiry]);
     leaveCover(page);
     expect(address()).toBe('#course');
@@ -282,7 +248,7 @@ describe('a run that clients join', () => {
     const scenarios = [sourceOf('own', '---\nservers: 3\n---\nrun settled\n')];
     page = createPage(createPlayer({ entries: protocols, scenarios }, stillClock()));
     tab = browser();
-    followHistory(page, tab.window);
+    followHistory(page, tab.window, nothingSaved);
     state().toEnd();
   });
 

@@ -3,6 +3,7 @@ import type { PageStore } from '../../state/page/contract';
 import { currentState } from '../../state/page/current-run';
 import { playRoute } from '../../state/page/route';
 import { shownKept } from './arrive';
+import type { SavedRuns } from './browser-history';
 import { openFiles } from './open-file';
 import { openSaved } from './open-stored';
 import { runs } from './runs';
@@ -13,16 +14,7 @@ export const earlierRuns = (page: PageStore): EarlierRuns => ({
     const kept = runs.earlier();
     return kept.ok ? { runs: kept.value, problem: null } : { runs: [], problem: kept.problem };
   },
-  open: async (id) => {
-    const saved = runs.read(id);
-    if (!saved.ok) return currentState(page).tell({ kind: 'error', ...saved.problem });
-    const opened = await openSaved(page, saved.value);
-    const show = (): void => void shownKept(page, opened);
-    // Take only a run that replays. Otherwise the next save would replace it with the run that is still on the page.
-    if (!opened.ok) return show();
-    const taken = await runs.take(id, show);
-    if (!taken.ok) currentState(page).tell({ kind: 'error', ...taken.problem });
-  },
+  open: (id) => savedRuns(page).open(id, { isWanted: () => true, showing: (show) => show() }),
   forget: async (ids) => {
     const done = await runs.forget(ids);
     if (!done.ok) return { count: 0, problem: done.problem, undo: () => null };
@@ -35,5 +27,20 @@ export const earlierRuns = (page: PageStore): EarlierRuns => ({
   openFile: (file) => {
     page.getState().navigate(playRoute);
     void openFiles(page, [file]);
+  },
+});
+
+/** The saved runs, for Back and Forward. */
+export const savedRuns = (page: PageStore): SavedRuns => ({
+  has: (id) => runs.read(id).ok,
+  open: async (id, { isWanted, showing }) => {
+    const saved = runs.read(id);
+    if (!saved.ok) return currentState(page).tell({ kind: 'error', ...saved.problem });
+    const opened = await openSaved(page, saved.value);
+    if (!isWanted()) return;
+    // Take only a run that replays. Otherwise the next save would replace it with the run that is still on the page.
+    if (!opened.ok) return void shownKept(page, opened);
+    const taken = await runs.take(id, () => showing(() => shownKept(page, opened)));
+    if (!taken.ok) currentState(page).tell({ kind: 'error', ...taken.problem });
   },
 });

@@ -2,7 +2,7 @@
 export { attachLogPaste } from '../../features/real-logs/ui/log-files';
 export { arrive, arriveAgain, followUnreadLink, forgetLink } from './arrive';
 export { followHistory } from './browser-history';
-export { earlierRuns } from './earlier-runs';
+export { earlierRuns, savedRuns } from './earlier-runs';
 export { attachFileDrop } from './file-drop';
 export { keepRun } from './keep';
 export { openFiles } from './open-file';

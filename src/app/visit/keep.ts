@@ -21,6 +21,8 @@ interface KeepOptions {
   /** The run stands in for one that did not load. Saving begins only when the user changes it or opens another. */
   readonly isStandIn: boolean;
   onFirstSave(): void;
+  /** The current run is in the record with this id. */
+  onSave(id: string): void;
 }
 
 /** Saves the run from now on. */
@@ -28,7 +30,7 @@ export function keepRun(
   page: PageStore,
   memory: Memory,
   window: Window,
-  { isStandIn, onFirstSave }: KeepOptions,
+  { isStandIn, onFirstSave, onSave }: KeepOptions,
 ): void {
   const { first } = page.getState();
   const standIn = isStandIn ? first.getState().scenario : null;
@@ -47,6 +49,8 @@ export function keepRun(
     // Without this mark, the next visit would not look for the run.
     memory.write(keptKey, '1');
     const kept = runs.save(run, runName(first.getState()));
+    const id = runs.currentId();
+    if (id !== null) onSave(id);
     unsaved.setState({ run: !kept.ok && isWork(run) });
     documentElement.toggleAttribute('data-kept', kept.ok);
     const isNews = kept.ok ? hasFailed : !isWarned;

@@ -222,17 +222,22 @@ describe('earlier runs', () => {
     expect(three.store.read('nobody')).toMatchObject({ ok: false, reason: 'gone' });
   });
 
-  it('stay in their own record when they are opened', async () => {
+  it('stay in their own record when they are opened, and so does the run before', async () => {
     const { store } = browser().tab();
     store.save(runOf(10), 'first');
     store.startAnother();
     store.save(runOf(20), 'second');
     const [first] = await contentOf(store.earlier());
+    let resume = nothing;
     await store.take(first?.id ?? '', () => {
-      store.startAnother();
+      resume = store.startAnother();
       store.save(runOf(11), 'first');
     });
     expect(await titles(store)).toEqual(['second']);
+    store.startAnother();
+    resume();
+    store.save(runOf(21), 'second');
+    expect(await titles(store)).toEqual(['first']);
   });
 
   it('can be deleted and brought back, unless a tab has them open', async () => {

@@ -45,6 +45,8 @@ export interface RunStore {
    * overwrites nothing if somebody has opened it since.
    */
   startAnother(): () => void;
+  /** The id of the current run's record. Null before its first save. */
+  currentId(): string | null;
   /** Deletes the record of the current run, unless another tab has taken it. */
   discard(): void;
   /** All other runs, newest first. The work of the user comes before the runs that were only looked at. */
@@ -52,7 +54,7 @@ export interface RunStore {
   read(id: string): Stored<SavedRun>;
   /**
    * Makes an earlier run the run of this tab, or a copy of it if another tab has it open. `show` must show it, and is
-   * the only time when `startAnother` does nothing: the run on the page changes, but it already has its record.
+   * the only time when `startAnother` starts nothing: the run on the page changes, but it already has its record.
    */
   take(id: string, show: () => void): Promise<Stored<null>>;
   /** Deletes earlier runs, except those that a tab has open. */
@@ -75,7 +77,8 @@ interface Owner {
   /** The record of this tab. Null before the first save. */
   id: string | null;
   release: () => void;
-  isTaking: boolean;
+  /** While the page takes an earlier run: what goes on in the record that it has left. */
+  resumeLeft: (() => void) | null;
   /** The records that the user has opened from the list, oldest first. */
   taken: readonly string[];
 }
@@ -85,27 +88,34 @@ const reloadMs = 500;
 const tabKey = 'ensemble.run';
 
 export function runStore(ports: StorePorts): RunStore {
-  const owner: Owner = { writer: ports.newId(), id: null, release: () => undefined, isTaking: false, taken: [] };
+  const owner: Owner = { writer: ports.newId(), id: null, release: () => undefined, resumeLeft: null, taken: [] };
   return {
     restore: (moved = Promise.resolve()) => restore(ports, owner, moved).catch(troubleOf),
     save: (run, title) => orTrouble(() => save(ports, owner, run, title)),
     startAnother: () => {
-      if (owner.isTaking) return () => undefined;
-      const { id, taken } = owner;
+      if (owner.resumeLeft !== null) return owner.resumeLeft;
+      const resume = resumerOf(ports, owner);
       // Until the next save, a reload returns to the old run.
       owner.release();
       owner.release = () => undefined;
       owner.id = null;
-      return () => {
-        // The next save notices if another tab has taken it.
-        if (id !== null && !owner.taken.includes(id, taken.length)) ownAtOnce(ports, owner, id);
-      };
+      return resume;
     },
+    currentId: () => owner.id,
     discard: () => void orTrouble(() => discard(ports, owner)),
     earlier: () => orTrouble(() => earlier(ports, owner)),
     read: (id) => orTrouble(() => read(ports, id)),
     take: (id, show) => take(ports, owner, id, show).catch(troubleOf),
     forget: (ids) => forget(ports, owner, ids).catch(troubleOf),
+  };
+}
+
+/** Returns to the present record later. */
+function resumerOf(ports: StorePorts, owner: Owner): () => void {
+  const { id, taken } = owner;
+  return () => {
+    // The next save notices if another tab has taken it.
+    if (id !== null && !owner.taken.includes(id, taken.length)) ownAtOnce(ports, owner, id);
   };
 }
 
@@ -186,9 +196,9 @@ function save(ports: StorePorts, owner: Owner, run: SavedRun, title: string): St
   return stored(null, isMoved ? [{ id: 'sharing.storage.remark.moved', values: {} }] : []);
 }
 
-function discard(ports: StorePorts, { id, writer, isTaking }: Owner): Stored<null> {
+function discard(ports: StorePorts, { id, writer, resumeLeft }: Owner): Stored<null> {
   // While it takes an earlier run, the page owns the record of that one.
-  if (id !== null && !isTaking && isWriter(ports, id, writer)) removeRun(ports.shelf, id);
+  if (id !== null && resumeLeft === null && isWriter(ports, id, writer)) removeRun(ports.shelf, id);
   return stored(null);
 }
 
@@ -239,13 +249,14 @@ function read(ports: StorePorts, id: string): Stored<SavedRun> {
 }
 
 async function take(ports: StorePorts, owner: Owner, id: string, show: () => void): Promise<Stored<null>> {
+  const resume = resumerOf(ports, owner);
   if (id !== owner.id) await adopt(ports, owner, id);
   owner.taken = [...owner.taken, id];
-  owner.isTaking = true;
+  owner.resumeLeft = resume;
   try {
     show();
   } finally {
-    owner.isTaking = false;
+    owner.resumeLeft = null;
   }
   return stored(null);
 }
