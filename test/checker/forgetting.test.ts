@@ -2,13 +2,17 @@ import { describe, expect, it } from 'vitest';
 import { entries } from '../../src/cli/entries';
 import { forgettable, lossTrialFor } from '../../src/engine/checker/forgetting';
 import { spaceOf } from '../../src/engine/checker/space';
+import { scenarioOf } from '../../src/engine/findings/found-run';
 import { foundText } from '../../src/engine/findings/found-text';
-import { boundsText, lossPlan, lossText } from '../../src/engine/findings/loss-plan';
+import { boundsText, harmfulRun, lossPlan, lossText } from '../../src/engine/findings/loss-plan';
+import { replayIn } from '../../src/engine/findings/row-words';
 import { languages } from '../../src/engine/i18n/languages';
 import { createTranslator } from '../../src/engine/i18n/translator';
 import { repeat } from '../../src/engine/kernel/run';
+import { openScenario } from '../../src/engine/runs/opening';
 import { perform } from '../../src/engine/scenario/play';
 import { scriptOf } from '../../src/protocols/shared/test/script';
+import { headingIn } from '../../src/state/player/story/heading';
 import { explore, plain, subject, subjects } from './fixture';
 
 function planFor(id, kind, what, own = null) {
@@ -41,6 +45,24 @@ describe('a crash that also loses a value', () => {
     const played = perform(scriptOf(foundText(entry, finding.run, what, null), entries));
     expect([played.refused, played.unreached, played.failedExpectations]).toEqual([null, null, []]);
     expect(played.trace.violations.length).toBeGreaterThan(0);
+  });
+
+  it('gives a run with its title and its notes in every language that has loaded', () => {
+    const plan = planFor('raft', 'server', 'disk');
+    const replay = replayIn(plan, explore(plan.model, plan.question));
+    const sourceIn = (spoken) => {
+      const { found, title } = harmfulRun(plan, replay, spoken);
+      return scenarioOf(found, title);
+    };
+    const textsOf = (source, language) => [
+      headingIn(source, language).title,
+      ...openScenario(source, { entries }).notes.map(({ text }) => text[language] ?? text.en),
+    ];
+    const [english, chinese] = languages.map((language) => textsOf(sourceIn(languages), language));
+    expect(english.length).toBeGreaterThan(1);
+    expect(english.map((text) => /\p{Script=Han}/u.test(text))).not.toContain(true);
+    expect(chinese.map((text) => /\p{Script=Han}/u.test(text))).not.toContain(false);
+    expect(textsOf(sourceIn(['zh-CN']), 'en')).toEqual(chinese);
   });
 
   it.each(harms.filter(([, , what]) => ['vote', 'ballot', 'record'].includes(what)))(

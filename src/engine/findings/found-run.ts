@@ -44,12 +44,13 @@ export interface FoundRun extends Replay {
 
 export interface Titled {
   readonly found: FoundRun;
-  readonly title: string;
+  /** One text for all languages, or one for each. */
+  readonly title: string | Readonly<Record<string, string>>;
 }
 
 export function scenarioOf(
   { entry, run, trace, goal, answer, crux, past = [], notes: more = [] }: FoundRun,
-  title: string,
+  title: Titled['title'],
   summary = '',
 ): ScenarioSource {
   const last = run.acts.at(-1);

@@ -1,4 +1,6 @@
-import type { Translate } from '../i18n/translator';
+import type { LanguageTag } from '../i18n/languages';
+import { createTranslator, type Translate } from '../i18n/translator';
+import { assert } from '../kernel/assert';
 import type { ProtocolTypes } from '../kernel/protocol';
 import type { Setup } from '../kernel/world';
 import { scopeSentences } from './check-words';
@@ -25,11 +27,21 @@ export function lossText({ entry, bounds: { forgets } }: Pick<Planned, 'entry' |
   return t(`${entry.portrait.catalogue}.check.forgets.${name}`);
 }
 
-/** The harmful run, and its title. */
-export const harmfulRun = (plan: Planned, replay: Replay, t: Translate): Titled => ({
-  found: { ...replay, goal: null, notes: confirmationNotes(plan, replay, t) },
-  title: lossText(plan, t).replace(/[.。]$/, ''),
-});
+/** The harmful run, with its title and its notes in each of these languages. The first stands in for a missing English. */
+export function harmfulRun(plan: Planned, replay: Replay, spoken: readonly LanguageTag[]): Titled {
+  const texts = spoken.map((language) => {
+    const t = createTranslator(language);
+    return { language, title: lossText(plan, t).replace(/[.。]$/, ''), notes: confirmationNotes(plan, replay, t) };
+  });
+  const [first, ...others] = texts;
+  assert(first !== undefined, 'the page speaks a language');
+  const notes = first.notes.map((note, i) => ({
+    ...note,
+    translations: Object.fromEntries(others.map(({ language, notes }) => [language, notes[i]?.text ?? note.text])),
+  }));
+  const title = { en: first.title, ...Object.fromEntries(others.map(({ language, title }) => [language, title])) };
+  return { found: { ...replay, goal: null, notes }, title };
+}
 
 /** The cluster of a search, and all its bounds. */
 export function boundsText(plan: Planned, t: Translate): string {

@@ -7,9 +7,7 @@ export function useSpokenLanguages(): readonly LanguageTag[] {
   const [spoken, setSpoken] = useState<readonly LanguageTag[]>([]);
   useEffect(() => {
     let isWanted = true;
-    const attempts = languages.map((language) => loadTexts(language).then(() => language));
-    void Promise.allSettled(attempts).then((results) => {
-      const loaded = results.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []));
+    void loadLanguages().then((loaded) => {
       if (isWanted) setSpoken(loaded);
     });
     return () => {
@@ -17,4 +15,10 @@ export function useSpokenLanguages(): readonly LanguageTag[] {
     };
   }, []);
   return spoken;
+}
+
+/** Loads the texts of all languages, and returns those for which that has worked. */
+export async function loadLanguages(): Promise<readonly LanguageTag[]> {
+  const results = await Promise.allSettled(languages.map((language) => loadTexts(language).then(() => language)));
+  return results.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []));
 }

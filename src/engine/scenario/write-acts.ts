@@ -13,6 +13,8 @@ import { readCommand } from './script';
 export interface StepNote {
   readonly step: number;
   readonly text: string;
+  /** The same in other languages. */
+  readonly translations?: Readonly<Record<string, string>>;
 }
 
 interface Manner {
@@ -38,7 +40,7 @@ export function writeActs<P extends ProtocolTypes>(
       ...{ instant, step, after: step - 1 },
       line: commandFor(act, rewind(trace, step - 1), entry),
     })),
-    ...notes.map(({ step, text }) => ({ instant: 0, step, after: step, line: `note ${JSON.stringify(text)}` })),
+    ...notes.map((note) => ({ instant: 0, step: note.step, after: note.step, line: noteLine(note) })),
     ...expected.map(({ step, text }) => ({ instant: 0, step, after: step, line: `expect ${text}` })),
   ].sort((a, b) => a.step - b.step);
   const lines: string[] = [];
@@ -105,4 +107,9 @@ export function conditionsFor<P extends ProtocolTypes>(
   const first = !milestones && event.kind === 'synced' ? [`${name} ${own}`] : [];
   // The page names the last message of a step.
   return [...first, ...sends.toReversed(), ...reached, `${name} ${own}`];
+}
+
+function noteLine({ text, translations = {} }: StepNote): string {
+  const others = Object.entries(translations).map(([language, each]) => ` ${language} ${JSON.stringify(each)}`);
+  return `note ${JSON.stringify(text)}${others.join('')}`;
 }
