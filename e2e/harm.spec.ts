@@ -17,6 +17,12 @@ test('a forgotten vote does no harm so far, the checker finds two leaders, and B
   await page.getByRole('button', { name: 'Back to the run' }).waitFor();
   await toEnd(page);
   await expect(claim(page)).toContainText('were both elected in term 1');
+  await expect(page.getByTestId('open-cluster')).toHaveText('3 servers');
+  await expect(page.getByTestId('reset-network')).toHaveCount(0);
+  await pressInHeader(page, 'language-zh-CN');
+  await expect(page.getByTestId('open-runs')).toContainText('服务器忘了投过谁');
+  await pressInHeader(page, 'language-en');
+  await expect(page.getByTestId('open-runs')).toContainText('A server forgets its vote');
 
   await page.goBack();
   await expect(claim(page)).toHaveText('No harm so far.');

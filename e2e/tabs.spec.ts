@@ -86,6 +86,40 @@ test('the logo gives a clean start, Back returns, and tried presets are not save
   await expect(saved.filter({ hasText: 'A cluster with' })).toHaveCount(0);
 });
 
+test('after a reload, Back and Forward go through the runs, and save none of them twice', async ({ page }) => {
+  await openPage(page);
+  const [cluster, saved] = [page.getByTestId('open-cluster'), page.locator('html[data-kept]')];
+  await page.getByTestId('act-kill').click();
+  await toEnd(page);
+  await pressInHeader(page, 'protocol-raft');
+  await expect(page.getByTestId('stage')).toContainText('term');
+  await toEnd(page);
+  await server(page, 'S2').click();
+  await page.locator('[data-verb=more]').click();
+  await page.locator('[data-menu-item=add-server]').click();
+  await toEnd(page);
+  await expect(cluster).toHaveText('6 servers');
+  await showView(page, 'network');
+  await page.getByTestId('preset-continent').click();
+  await expect(cluster).toHaveText('6 servers, slow network');
+  await expect(running(page)).toHaveCount(6);
+  await saved.waitFor();
+  const records = () => page.evaluate(() => Object.keys(localStorage).filter((key) => key.includes('run:')).length);
+  const before = await records();
+  await page.reload();
+  await saved.waitFor();
+  await page.goBack();
+  await expect(cluster).toHaveText('6 servers');
+  await page.goBack();
+  await expect(running(page)).toHaveCount(4);
+  await page.goForward();
+  await expect(cluster).toHaveText('6 servers');
+  await page.goForward();
+  await expect(cluster).toHaveText('6 servers, slow network');
+  await saved.waitFor();
+  expect(await records()).toBe(before);
+});
+
 test('Edit the start waits for a tab that is still loading', async ({ page }) => {
   await openPage(page);
   // Otherwise the menu itself would wait for the texts of Raft.

@@ -1,14 +1,19 @@
 import { beforeAll, describe, expect, it, vi } from 'vitest';
 import { entries } from '../../src/cli/entries';
+import { setupOf } from '../../src/engine/experiments/own-setup';
+import { createTranslator } from '../../src/engine/i18n/translator';
 import { conditionsOf, membersOf } from '../../src/engine/runs/cluster-name';
 import { clusterOf } from '../../src/engine/runs/resized-cluster';
 import { currentTrace, worldAtPlayhead } from '../../src/engine/runs/selectors';
+import { addServer, removeServer } from '../../src/state/page/change-members';
 import { cleanStart } from '../../src/state/page/clean-start';
 import { createPage } from '../../src/state/page/create-page';
 import { playAlone } from '../../src/state/page/open-tab';
 import { resize } from '../../src/state/page/resize';
 import { wasOnlyTried } from '../../src/state/page/tried-clusters';
+import { clusterShown } from '../../src/state/player/cluster-shown';
 import { liveCluster } from '../../src/state/player/live/live-fixture';
+import { sourceOf } from '../../src/state/player/source-fixture';
 import { tabRegistry, tabSources } from './network-fixture';
 
 beforeAll(() => {
@@ -66,6 +71,86 @@ describe('the name of a cluster', () => {
     ]);
     get().toEnd();
     expect(conditions()).toEqual(['slowLinks', 'lossyLinks']);
+  });
+});
+
+describe('a setting without a control', () => {
+  function namesAfter(fields, change) {
+    const { page, get } = visit('raft-healthy');
+    get().open(sourceOf('own', `---\n{${fields}}\n---\n`));
+    resize(page, change);
+    return conditionsOf(get().entry, worldAtPlayhead(get()), false).map((each) => createTranslator('en')(each));
+  }
+
+  it.each([
+    ['protocol: raft, config: {noOp: off}', ['no empty entry']],
+    ['protocol: raft, config: {backOff: term, preVote: on, reads: log}', ['backOff: term']],
+    ['servers: 3, config: {syncRule: "3.4"}', ['syncRule: 3.4']],
+    ['servers: 3, clients: 1, config: {readOnlyMode: on, skipACL: on, enforceQuota: on}', ['3 custom settings']],
+    ['protocol: paxos, quorums: flexible', ['quorums: flexible']],
+    ['protocol: paxos, config: {main: P1, ahead: on}', ['main: P1', 'ahead: on']],
+    ['protocol: fast-paxos, config: {recovery: uncoordinated}', ['recovery: uncoordinated']],
+    ['protocol: paxos-commit, config: {direct: on}', ['direct: on']],
+    ['protocol: multi-paxos, config: {prepares: always}', []],
+    ['protocol: two-phase-commit, config: {cooperation: on}', []],
+  ])('of {%s} is named in another size and on another network', (fields, names) => {
+    expect(namesAfter(fields, { count: 7 })).toEqual(names);
+    expect(namesAfter(fields, { network: { loss: 0.01 } })).toEqual([...names, '1% loss']);
+  });
+
+  it('is named only as long as the cluster has it', () => {
+    const fields = 'protocol: three-phase-commit, config: {variant: book, recovery: ask}';
+    expect(namesAfter(fields, { network: { loss: 0.01 } })).toEqual(['recovery: ask', '1% loss']);
+    expect(namesAfter(fields, { count: 4 })).toEqual([]);
+  });
+
+  it('is in no cluster that is made from the run of a tab', () => {
+    for (const { id } of tabSources) {
+      const { page, conditions } = visit(id);
+      resize(page, { network: { preset: 'continent' } });
+      expect(conditions(), id).toEqual(['slowNetwork']);
+    }
+  });
+});
+
+describe('after Raft has changed its members', () => {
+  const add = (player) => addServer(player);
+  const remove = (player) => {
+    const { entry } = player.getState();
+    const world = worldAtPlayhead(player.getState());
+    const verbs = world.processes.flatMap((each) => entry.story.moreVerbs(each, world));
+    const { command, removes } = verbs.find((each) => each.removes);
+    removeServer(player, command, removes);
+  };
+  const goBack = (player) => player.getState().toStart();
+
+  it.each([
+    ['an added server', [add], 6],
+    ['two added servers', [add, add], 7],
+    ['a removed server', [remove], 4],
+    ['a replaced server', [remove, add], 5],
+  ])('%s counts in the name, on another network and in an experiment', (_, changes, count) => {
+    const { page, get } = visit('raft-healthy');
+    const size = () => membersOf(clusterShown(get())).map(({ values }) => values.count);
+    get().toEnd();
+    for (const change of changes) {
+      change(page.getState().first);
+      get().toEnd();
+    }
+    expect(size()).toEqual([count]);
+    expect(setupOf(clusterShown(get())).value).toMatchObject({ servers: String(count), spares: '0' });
+    resize(page, { network: { preset: 'continent' } });
+    get().toEnd();
+    expect(size()).toEqual([count]);
+    expect(worldAtPlayhead(get()).processes.map(({ status }) => status)).toEqual(Array(count).fill('up'));
+  });
+
+  it('a server does not count before it has joined', () => {
+    const { page, get } = visit('raft-healthy');
+    get().toEnd();
+    for (const change of [add, goBack]) change(page.getState().first);
+    resize(page, { network: { preset: 'continent' } });
+    expect(currentTrace(get()).setup.processes).toHaveLength(5);
   });
 });
 

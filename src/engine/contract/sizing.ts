@@ -1,11 +1,13 @@
 import type { ProtocolTypes } from '../kernel/protocol';
-import type { Setup } from '../kernel/world';
+import type { Setup, World } from '../kernel/world';
 import type { TimeSettings } from './time-settings';
 
 /** What the menu Cluster and the view Network can change about a cluster of a protocol. */
 export interface Sizing<P extends ProtocolTypes> {
   /** Without it, the cluster has only one size. */
   sizeOf?(setup: Setup<P>): ClusterSize;
+  /** If members can join or leave: the counts in the front matter of a cluster that begins with these. Null if the setup has them. */
+  membersIn?(world: World<P>): Readonly<Record<string, number>> | null;
   /**
    * What another size takes over from a setup, as `Dialect.writeSetup` has written it: the variant and the other roles. It has no
    * switch, no time, no non-voters, and nothing that depends on the size or can keep a cluster from working.

@@ -5,7 +5,9 @@ import type { Range } from '../kernel/world';
 import { writeShare } from '../text/share';
 import type { AnyWorld } from './any-trace';
 import type { Cluster } from './before-joins';
+import { inline } from './front-matter-text';
 import { isDefaultNetwork, networkOf, presetNetwork } from './network';
+import { otherSettings } from './other-settings';
 
 /** "5 servers" and "1 observer". It is empty for a protocol whose cluster the user cannot change. */
 export function membersOf({ entry: { sizing }, setup }: Cluster): readonly Sentence[] {
@@ -31,15 +33,33 @@ const changedSetups = oncePer((entry: ProtocolEntry) =>
   oncePer((setup: Cluster['setup']) => hasChangedNetwork({ entry, setup })),
 );
 
+/** It has a default text if the catalogues can lack its id. */
+type NamePart = Sentence & { readonly defaultText?: string };
+
+/** More would not fit into the header. */
+const mostSettings = 2;
+
+/** "no empty entry". A setting without a text `setting.KEY.VALUE` reads as in a scenario file. */
+const settingNames = oncePer((entry: ProtocolEntry) =>
+  oncePer((setup: Cluster['setup']): readonly NamePart[] => {
+    const names = otherSettings({ entry, setup }).map(({ key, value }) => ({
+      id: `${entry.portrait.catalogue}.setting.${key}.${value}`,
+      values: {},
+      defaultText: `${key}: ${inline(value)}`,
+    }));
+    return names.length > mostSettings ? [condition('otherSettings', { count: names.length })] : names;
+  }),
+);
+
 /**
- * How the links and disks of a world differ from the protocol's defaults, through its setup or through acts. Many shipped runs
- * pin their times only to tell their story, which is not worth a name.
+ * How the links and disks of a world differ from the protocol's defaults, through its setup or through acts, and the settings that
+ * no control shows. Many prepared runs pin times and settings only to tell their story, which is not worth a name.
  */
 export function conditionsOf(
   entry: ProtocolEntry,
   { setup, links, processes }: AnyWorld,
-  isShipped: boolean,
-): readonly Sentence[] {
+  isPrepared: boolean,
+): readonly NamePart[] {
   if (entry.sizing === undefined) return [];
   const usual = defaultNetworkOf(entry);
   const isSlow = ([, longest]: Range, slowness: number, usualMs: number): boolean =>
@@ -54,7 +74,9 @@ export function conditionsOf(
     slowDisks > 0 && condition('slowDisks', { count: slowDisks }),
     loss > 0 && (isLossEven ? condition('loss', { share: writeShare(loss) }) : condition('lossyLinks')),
   ].filter((each) => each !== false);
-  return named.length === 0 && !isShipped && changedSetups(entry)(setup) ? [condition('otherTimes')] : named;
+  if (isPrepared) return named;
+  const network = named.length === 0 && changedSetups(entry)(setup) ? [condition('otherTimes')] : named;
+  return [...settingNames(entry)(setup), ...network];
 }
 
 const condition = (name: string, values: Sentence['values'] = {}): Sentence => ({

@@ -1,7 +1,7 @@
 import type { Cluster } from '../../engine/runs/before-joins';
 import { carriedNetwork, isDefaultNetwork, networkOf } from '../../engine/runs/network';
 import { type ClusterChange, clusterOf, resizedCluster } from '../../engine/runs/resized-cluster';
-import { currentTrace } from '../../engine/runs/selectors';
+import { clusterShown } from '../player/cluster-shown';
 import type { Workshop } from './compare/second-run';
 import type { PageStore } from './contract';
 import { playFromStart } from './open-and-play';
@@ -23,10 +23,7 @@ export function chooseVariant(page: PageStore, id: string, workshop: Workshop): 
   playChanged(page, variant, { network: carriedNetwork(old, variant.entry) });
 }
 
-function firstOf(page: PageStore): Cluster {
-  const run = page.getState().first.getState();
-  return { entry: run.entry, setup: currentTrace(run).setup };
-}
+const firstOf = (page: PageStore): Cluster => clusterShown(page.getState().first.getState());
 
 function playChanged(page: PageStore, cluster: Cluster, change: ClusterChange): void {
   page.getState().moveOn((first) => {

@@ -6,6 +6,7 @@ import { type ClusterChange, nextSize } from '../../engine/runs/resized-cluster'
 import { currentTrace } from '../../engine/runs/selectors';
 import { startOver } from '../../state/page/start-over';
 import { usePageStore, usePair } from '../../state/page/use-page';
+import { clusterShown } from '../../state/player/cluster-shown';
 import { usePlayer } from '../../state/player/use-player';
 import { RunLibraryContext, useOpenTab, useTabRuns } from '../hooks/run-library';
 import { useStoryMeasures } from '../layout/use-story';
@@ -66,7 +67,7 @@ function SizingRows({ close }: { close(): void }): JSX.Element | null {
   const t = useWords();
   const page = usePageStore();
   const { open } = use(RunLibraryContext);
-  const setup = usePlayer((state) => currentTrace(state).setup);
+  const { setup } = usePlayer(clusterShown);
   const sizing = usePlayer(({ entry }) => entry.sizing);
   const { kind } = useStoryMeasures();
   if (sizing?.sizeOf === undefined) return null;

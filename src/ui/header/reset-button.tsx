@@ -6,7 +6,7 @@ import { usePageStore } from '../../state/page/use-page';
 import { usePlayer } from '../../state/player/use-player';
 import { Button } from '../controls/button';
 import { RunLibraryContext, useOpenTab } from '../hooks/run-library';
-import { useIsShipped } from './use-cluster-name';
+import { useIsPrepared } from './use-cluster-name';
 
 /** Opens the default cluster of the open protocol. Null if that protocol has no tab. */
 export function useReset(): (() => void) | null {
@@ -16,14 +16,14 @@ export function useReset(): (() => void) | null {
   return tab && (() => void open(page, { kind: 'healthy', id: tab.healthyRun }));
 }
 
-/** It stands next to the name of a network that the user has changed. That of a shipped run is part of its story. */
+/** It stands next to the name of a network that the user has changed. That of a prepared run is part of its story. */
 export function ResetButton(): JSX.Element | null {
   const t = useWords();
   const reset = useReset();
   const entry = usePlayer((state) => state.entry);
   const setup = usePlayer((state) => currentTrace(state).setup);
-  const isShipped = useIsShipped();
-  if (reset === null || isShipped || !hasChangedNetwork({ entry, setup })) return null;
+  const isPrepared = useIsPrepared();
+  if (reset === null || isPrepared || !hasChangedNetwork({ entry, setup })) return null;
   return (
     <Button
       kind="quiet"

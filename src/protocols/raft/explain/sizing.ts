@@ -2,10 +2,12 @@ import type { Sizing } from '../../../engine/contract/sizing';
 import { pickFields } from '../../shared/pick-fields';
 import type { Raft } from '../model/state';
 import { waysToRead } from './dialect/setup-reader';
+import { memberCounts } from './story/member-changes';
 import { times } from './times';
 
 export const sizing: Sizing<Raft> = {
   sizeOf: ({ config }) => ({ of: 'servers', count: config.members.voters.length }),
+  membersIn: memberCounts,
   nonVoters: { of: 'learners', countIn: ({ config }) => config.members.learners.length },
   switches: [
     { key: 'preVote', value: 'on', labelId: 'raft.switch.preVote', isOn: ({ config }) => config.preVote },

@@ -1,9 +1,9 @@
 import { type JSX, use } from 'react';
 import { ownRuns } from '../../../engine/experiments/has-outages';
 import { useWords } from '../../../engine/i18n/use-words';
-import { currentTrace } from '../../../engine/runs/selectors';
 import { currentState } from '../../../state/page/current-run';
 import { usePageStore } from '../../../state/page/use-page';
+import { clusterShown } from '../../../state/player/cluster-shown';
 import { Button } from '../../controls';
 import { RunLibraryContext } from '../../hooks/run-library';
 
@@ -15,8 +15,7 @@ export function KillOften({ isShort }: { readonly isShort: boolean }): JSX.Eleme
   const open = async (): Promise<void> => {
     // The click can also end the editing of a time, which starts a new cluster.
     const [{ openOutage }] = await Promise.all([import('../../chart/open-outage'), whenOpened()]);
-    const state = currentState(page);
-    await openOutage(page, { entry: state.entry, setup: currentTrace(state).setup });
+    await openOutage(page, clusterShown(currentState(page)));
   };
   return (
     <Button

@@ -2,8 +2,8 @@ import { use, useMemo, useState } from 'react';
 import type { Network } from '../../../engine/contract/time-settings';
 import type { Cluster } from '../../../engine/runs/before-joins';
 import { isSameNetwork, networkOf } from '../../../engine/runs/network';
-import { currentTrace } from '../../../engine/runs/selectors';
 import { usePageStore } from '../../../state/page/use-page';
+import { clusterShown } from '../../../state/player/cluster-shown';
 import { usePlayer } from '../../../state/player/use-player';
 import { RunLibraryContext } from '../../hooks/run-library';
 
@@ -23,9 +23,7 @@ export interface NetworkDraft {
 export function useNetwork(): NetworkDraft {
   const page = usePageStore();
   const { open } = use(RunLibraryContext);
-  const entry = usePlayer((state) => state.entry);
-  const setup = usePlayer((state) => currentTrace(state).setup);
-  const cluster = useMemo(() => ({ entry, setup }), [entry, setup]);
+  const cluster = usePlayer(clusterShown);
   const running = useMemo(() => networkOf(cluster), [cluster]);
   const [draft, preview] = useState<Network | null>(null);
   const [opening, setOpening] = useState<Network | null>(null);

@@ -1,6 +1,7 @@
 import type { BeforeJoins } from '../../../../engine/contract/joining';
 import type { MemberChanges, NewServer } from '../../../../engine/contract/member-changes';
 import type { ProcessId } from '../../../../engine/kernel/ids';
+import { oncePer } from '../../../../engine/kernel/once-per';
 import type { Trace } from '../../../../engine/kernel/trace';
 import { toArray } from '../../../../engine/kernel/vector';
 import { nameIn, type World } from '../../../../engine/kernel/world';
@@ -27,6 +28,27 @@ export const waitingIn = ({ processes, setup }: World<Raft>): readonly ProcessId
   setup.processes.flatMap(({ id, waitsBeside }, i) =>
     waitsBeside !== undefined && processes[i]?.incarnation === 0 ? id : [],
   );
+
+/**
+ * How many servers vote, learn, or run without being members. A server that a request has removed is none of these, and neither is
+ * a late one that is no member. A forced list is a fault, so the servers that it leaves out still count.
+ */
+export const memberCounts = oncePer((world: World<Raft>): Readonly<Record<string, number>> | null => {
+  const { processes, config } = world.setup;
+  const isLate = processes.some(({ waitsBeside }) => waitsBeside !== undefined);
+  if (!isLate && !toArray(world.requests).some(({ request }) => request.type === 'change')) return null;
+  const { members: now, voters } = overviewOf(world);
+  const roles = processes.map(({ id, waitsBeside }) => {
+    if (voters.includes(id)) return 'servers';
+    if (now.learners.includes(id)) return 'learners';
+    if (waitsBeside !== undefined || isRemoved(world, id)) return null;
+    if (config.members.voters.includes(id)) return 'servers';
+    return config.members.learners.includes(id) ? 'learners' : 'spares';
+  });
+  const count = (role: string): number => roles.filter((each) => each === role).length;
+  const [servers, learners] = [count('servers'), Math.min(most.learners, count('learners'))];
+  return servers === 0 ? null : { servers, learners, spares: count('spares') };
+});
 
 const laterIn = ({ later }: Fields): Fields => (isRecord(later) ? later : {});
 const sparesIn = ({ setup }: World<Raft>): number => setup.processes.length - everyone(setup.config.members).length;
