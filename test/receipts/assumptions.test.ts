@@ -1,8 +1,10 @@
 import { expect, it } from 'vitest';
+import { createTranslator } from '../../src/engine/i18n/translator';
 import { breaksAssumptions } from '../../src/engine/kernel/act';
 import { isOutsideAssumptions } from '../../src/engine/kernel/assumptions';
 import { rewind } from '../../src/engine/kernel/run';
 import { toArray } from '../../src/engine/kernel/vector';
+import { fateSentence } from '../../src/engine/story/fate-sentences';
 import { receiptOf } from '../../src/engine/story/receipts';
 import { runOf } from './runs';
 
@@ -52,4 +54,14 @@ it('calls a write dropped once its last copy is gone, and a confirmed one lost o
   const gone = `crash S2 S3; S1 set x 1; run 100ms; wipe S1; ${forced}`;
   const confirmed = `crash S2; S1 set x 1; run 100ms; crash all; ${forced}`;
   expect([gone, confirmed].map((each) => fatesOf(raft, each).at(-1))).toEqual(['dropped', 'lost']);
+});
+
+it.each([
+  ['wipe O', 'en', '“buy 2 items” is partly lost: O lacks its part.'],
+  ['wipe O S', 'en', '“buy 2 items” is partly lost: two parts are missing.'],
+  ['wipe O', 'zh-CN', '“买 2 件”在 O 上的那份丢了。'],
+])('says where an order is lost after %s, in %s', (wipe, language, expected) => {
+  const { trace, entry } = runOf('protocol: saga', `O order 2; run settled; ${wipe}`);
+  const words = createTranslator(language);
+  expect(words(fateSentence(receiptOf(trace, entry, 0), words))).toBe(expected);
 });
