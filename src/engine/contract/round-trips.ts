@@ -52,10 +52,12 @@ function delayBeyond<P extends ProtocolTypes>(
   const { world, self, awaited } = wait;
   if (awaited.round === undefined) return null;
   const ownDisk = awaited.round.writesFirst ? writeTime(world, self, pick) : 0;
+  // At best, a peer has only one of its writes left.
+  const writes = pick === mean ? (awaited.round.peerWrites ?? 1) : 1;
   const trips = peersInReach(wait)
     .map((peer) => {
       const network = flightTime(world, self.id, peer.id, pick) + flightTime(world, peer.id, self.id, pick);
-      const disk = awaited.needsDisk ? writeTime(world, peer, pick) : 0;
+      const disk = awaited.needsDisk ? writes * writeTime(world, peer, pick) : 0;
       return { peer: peer.id, network, disk, needs: ownDisk + network + disk };
     })
     .sort((a, b) => a.needs - b.needs);

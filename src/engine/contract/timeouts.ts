@@ -41,5 +41,9 @@ export interface Awaited<P extends ProtocolTypes> {
   /** The range in milliseconds from which all rivals draw this timeout. */
   readonly range?: readonly [number, number] | undefined;
   /** Only if the timer spans exactly one question and its answer. With `writesFirst`, the question waits for the own disk. */
-  readonly round?: { readonly writesFirst: boolean };
+  readonly round?: {
+    readonly writesFirst: boolean;
+    /** How many writes an answer usually waits for, if more than one. */
+    readonly peerWrites?: number;
+  };
 }

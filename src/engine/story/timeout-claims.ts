@@ -49,7 +49,7 @@ export function withTimeoutCause<P extends ProtocolTypes>(
 
 /** After a missed heartbeat, a lost message or a chance split of the votes, the next attempt often succeeds, and is worth telling. */
 const startsFold = ({ round, what, evidence: { cause } }: ExplainedTimeout): boolean =>
-  round >= mostRounds || (what !== 'heartbeat' && !['lost', 'stalled', 'taken'].includes(cause));
+  round >= mostRounds || (what !== 'heartbeat' && !['lost', 'stalled', 'missed', 'taken'].includes(cause));
 
 function roundsClaim<P extends ProtocolTypes>(timeout: ExplainedTimeout, past: Past<P>, story: Story<P>): Claim {
   const { round, process, evidence } = timeout;
@@ -93,7 +93,8 @@ function causeOf<P extends ProtocolTypes>(timeout: ExplainedTimeout, past: Past<
     case 'taken':
       return say('taken', values);
     case 'stalled':
-      return say('stalled', { ...values, ...limit });
+    case 'missed':
+      return say(evidence.cause, { ...values, ...limit });
     default:
       return say(evidence.cause, {
         ...values,

@@ -13,6 +13,8 @@ export type Evidence = { readonly peers: readonly ProcessId[] } & (
   /** A stream shows a loss only as a delay. */
   | { readonly cause: 'stalled' }
   | Delay
+  /** A round of the usual length would have been in time. */
+  | { readonly cause: 'missed' }
   /** Answers are late by chance, but too many of them would say No anyway. */
   | { readonly cause: 'taken' }
   /** The candidates time out together, before any of them can hear of another. */
@@ -48,7 +50,11 @@ export function evidenceFor<P extends ProtocolTypes>(wait: EndedWait<P>): Eviden
   if (decisive !== undefined) {
     const peers = late.slice(0, awaited.need).map(({ peer }) => peer);
     const { cause, needs, slowestDisk } = decisive;
-    return cause === 'stalled' ? { cause, peers } : { cause, peers, needs, slowestDisk };
+    if (cause === 'stalled') return { cause, peers };
+    if (awaited.round === undefined) return { cause, peers, needs, slowestDisk };
+    // One late answer says nothing about the time of a round. A nearer peer can have refused, or its answer was lost.
+    const usual = usualDelay(wait, step.at - since);
+    if (usual !== null || lost.length === 0) return usual ?? { cause: 'missed', peers };
   }
   if (isObstructed) return { cause: 'lost', peers: lost.map(({ peer }) => peer), count: lossesOf(wait, packets) };
   const alike = obstacles.length >= awaited.need ? alikeTimeouts(wait, obstacles) : null;
@@ -94,11 +100,7 @@ function obstacleAt<P extends ProtocolTypes>(
   const hasAnswered = answer === undefined && answers.some(({ fate }) => fate === 'arrived');
   const way = !isLost && !hasAnswered ? wayOf(peer, wait, question, answer) : null;
   if (way !== null) {
-    // That answer can belong to an earlier question, and then it says nothing about the time that this one takes.
-    const isOlder = awaited.round && answer && !(question && question.at <= answer.sentAt);
-    const { needs, network, disk, ownDisk, resent } = isOlder
-      ? (wayOf(peer, wait, question, undefined) ?? meanWay(peer, wait))
-      : way;
+    const { needs, network, disk, ownDisk, resent } = way;
     const isStalled = resent > 0 && needs - resent < step.at - since;
     // A peer can also have spent most of the time waiting for others.
     const isDisk = network < step.at - since && disk > Math.max(network, needs - network - disk);
@@ -154,12 +156,6 @@ function wayOf<P extends ProtocolTypes>(
   const peerDisk = (awaited.isHeldBy?.(peer) ?? awaited.needsDisk) ? diskFreeAt(world, peer) : null;
   const blockedAt = Math.max(asked?.at ?? since, peer.disk.writing?.since ?? since);
   return peerDisk === null ? null : rest(blockedAt, back, peerDisk - blockedAt);
-}
-
-function meanWay<P extends ProtocolTypes>(peer: Process<P>, { world, self, awaited, step, since }: EndedWait<P>): Way {
-  const network = flightTime(world, self.id, peer.id) + flightTime(world, peer.id, self.id);
-  const disk = awaited.needsDisk ? writeTime(world, peer) : 0;
-  return { needs: Math.max(network + disk, step.at - since + 1), network, disk, ownDisk: 0, resent: 0 };
 }
 
 /** Rivals split the vote if their timers end closer together than a request for votes takes. */

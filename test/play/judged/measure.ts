@@ -71,11 +71,24 @@ function quotesTimeout({ self, waited, worlds }, { time, isTicks, ticks, setting
   return isSetting || (low === high && low <= waited && waited - low < 1000) || `it has waited ${waited} µs`;
 }
 
+/** The mean time in which each peer answers, with any of the writes that can hold it up. */
+function meanRounds({ self, worlds: [, world] }) {
+  const mean = ([low, high]) => (low + high) / 2;
+  const write = (id) => mean(world.setup.timing.disk) * processOf(world, id).disk.slowness;
+  return idsIn(world).flatMap((id) => {
+    const trip = mean(transit(linkOf(world, self, id))) + mean(transit(linkOf(world, id, self)));
+    return [0, 1, 2].flatMap((writes) => [0, write(self)].map((own) => own + trip + writes * write(id)));
+  });
+}
+
 function namesDelay(wait, values, past) {
   const [needs] = microseconds(values.needs);
   const [shortest, longest] = roundTrips(wait);
   const isRound = values.what === 'votes' || (values.what === 'answer' && !values.isTicks);
   if (isRound && needs < shortest) return `no round trip is shorter than ${shortest} µs`;
+  // The coordinator of a commit needs every answer, so it names the slowest one of its only round.
+  const isUsual = meanRounds(wait).some((mean) => Math.abs(needs - mean) <= Math.max(1000, mean / 100));
+  if (isRound && !/^(vote|ack)Timeout$/.test(values.setting) && !isUsual) return 'no round takes that long on average';
   const slowness = Math.max(...wait.worlds.flatMap(({ processes }) => processes.map(({ disk }) => disk.slowness)));
   const most = wait.waited + longest + 4 * slowness * past.setup.timing.disk[1] + 100_000;
   // A stream repeats lost packets, and an act can delay a message. Neither has a bound.
@@ -174,6 +187,7 @@ export const measured = {
       : namesDelay(wait, values, past);
   }),
   'timeouts.stalled': ofWait((wait, values, past) => (hasLoss(wait) ? quotesTimeout(wait, values, past) : 'no loss')),
+  'timeouts.missed': ofWait(quotesTimeout),
   'timeouts.lost': ofWait(countsLosses),
   'timeouts.outdated': ofWait(hasTooOldLog),
   'timeouts.taken': ofWait(hasTooFewVotesLeft),

@@ -82,7 +82,8 @@ function votes(self: Running<Raft>, world: World<Raft>): Awaited<Raft> | null {
     refusalOf,
     whyHopeless,
     range: config.electionTimeout,
-    round: { writesFirst: !isPreVote },
+    // A voter saves the new term, and then its vote.
+    round: { writesFirst: !isPreVote, peerWrites: 2 },
   };
   return awaited;
 }
