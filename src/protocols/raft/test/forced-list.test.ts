@@ -106,8 +106,46 @@ describe('the story of a forced list', () => {
 
   it('says that old servers erase the writes of the survivor, and that etcd would reject them', () => {
     const lines = told(erased).join('\n');
-    expect(lines).toMatch(/S3 no longer leads.*can now erase writes of S3.*etcd would reject, have erased entries/s);
+    expect(lines).toMatch(/S3 no longer leads.*has deposed S3.*etcd would reject, have erased entries/s);
   });
+
+  it('does not predict that an old server without a majority erases anything', () => {
+    const lines = told(`${led('servers: 2')}crash S1 S2\nstart S1 with voters S1\nrun 1s\nstart S2\nrun 1s`);
+    expect(lines).toContain(
+      'S1 no longer leads. | You forced a list. An old server, which etcd would reject, has deposed S1.',
+    );
+    expect(lines.join()).not.toContain('erase');
+  });
+
+  it.each([
+    [2, 'S1 and S2'],
+    [3, 'three servers'],
+  ])('names both leaders, and all lists, if %i servers each go on alone', (servers, who) => {
+    const starts = [1, 2, 3].slice(0, servers).map((id) => `start S${id} with voters S${id}`);
+    expect(told(`${led(`servers: ${servers}`)}crash all\n${starts.join('\n')}\nrun 1s`).at(-1)).toMatch(
+      new RegExp(`^Two clusters accept writes: .* both lead.*you forced a list on ${who}, so`),
+    );
+  });
+
+  it('does not call a win late if the newer term belongs to another list', () => {
+    const lines = told(`${led()}crash S1 S2\nrun 1s\nrestart S3 with voters S3\nrun 1s\ncrash S3\nstart S1 S2\nrun 1s`);
+    expect(lines.join('\n')).toMatch(/S2 restarts.*S[12] leads term 2\./s);
+    expect(lines.join()).not.toContain('too late');
+  });
+
+  it.each([
+    ['lacks nothing', 'servers: 3', 'crash S2\nrun 1s'],
+    ['lacks a write', 'servers: 5', 'crash S2\nS1 set x 2\nrun 1s'],
+    ['needs a snapshot', 'servers: 3\nconfig: {snapshotAfter: 2}', 'crash S2\nS1 set x 2\nS1 set x 3\nrun 1s'],
+  ])('says once that etcd differs if it %s, and follows the old leader', (_, header, acts) => {
+    const lines = told(`${led(header)}${acts}\nstart S2 with voters S2\nrun 1s`);
+    expect(lines.filter((line) => line.includes('etcd'))).toEqual([
+      'S2 follows S1, despite its forced list. | In etcd, the old members would exit instead, and S2 would be the whole cluster.',
+    ]);
+  });
+
+  it('does not speak of etcd if it follows a leader of its list', () =>
+    expect(told(`${led()}crash S2\nrun 1s\nstart S2 with voters S1 S2\nrun 1s`).join()).not.toContain('etcd'));
 
   describe('if the old servers elect a leader in the same term', () => {
     const sameTerm = `${alone}S3 set x 2\nrun settled\nstart S1 S2\nrun until S1 leader\nrun 5ms\n`;
@@ -128,7 +166,8 @@ describe('the story of a forced list', () => {
     ['en', 56, 85],
     ['zh-CN', 22, 40],
   ])('fits the headline in %s', (language, claim, reason) => {
-    const lines = [lagging, erased].flatMap((text) => told(text, language)).map((line) => line.split(' | '));
+    const follows = `${led()}restart S2 with voters S2\nrun 1s`;
+    const lines = [lagging, erased, follows].flatMap((text) => told(text, language)).map((line) => line.split(' | '));
     expect(lines.filter(([says, because = '']) => says.length > claim || because.length > reason)).toEqual([]);
   });
 });

@@ -166,12 +166,20 @@ function whyUnheard(world: World<Raft>, candidate: ProcessId, given: readonly Pr
 /** Votes can wait for a candidate, for example during a pause. Then it wins a term that is over. */
 export function toldWin({ step, world, actor }: Event, term: number): Claim {
   const newest = Math.max(...world.processes.map(termOf));
-  if (newest <= term || overviewOf(world).leader?.id === actor)
-    return {
-      ...toldLeader(world, actor),
-      ...winningVotes({ step, world, actor }),
-      ...byOldVote({ step, world, actor }, term),
-    };
+  const leads = (): Claim => ({
+    ...toldLeader(world, actor),
+    ...winningVotes({ step, world, actor }),
+    ...byOldVote({ step, world, actor }, term),
+  });
+  if (newest <= term || overviewOf(world).leader?.id === actor) return leads();
+  // After a forced list or an emptied disk, a newer leader need not have taken any of its voters.
+  const keepsMajority = (now: World<Raft>): boolean =>
+    areEnough(
+      membersOf(now, actor),
+      now.processes.flatMap((each) => (termOf(each) <= term ? each.id : [])),
+    );
+  if (keepsMajority(world))
+    return { ...leads(), staysTrue: (later) => whileIn('leader', actor)(later) && keepsMajority(later) };
   return claimOf(
     'winsLate',
     actor,

@@ -1,10 +1,12 @@
 import type { Past, WhatIf } from '../../../../engine/contract/story';
 import type { ProcessId, StepIndex } from '../../../../engine/kernel/ids';
 import type { Facts } from '../../../../engine/kernel/protocol';
-import { arrivalIn, worldAt } from '../../../../engine/kernel/run';
+import { actorOf, arrivalIn, worldAt } from '../../../../engine/kernel/run';
 import type { Sentence } from '../../../../engine/kernel/sentence';
+import type { Step } from '../../../../engine/kernel/trace';
 import { at, toArray } from '../../../../engine/kernel/vector';
 import { isRunning, nameIn, processOf, type World } from '../../../../engine/kernel/world';
+import { ofTypes } from '../../../shared/faults/timeouts';
 import { unusual } from '../../../shared/key-sentences';
 import { about } from '../../../shared/story';
 import { isWrite } from '../../model/commands';
@@ -22,6 +24,9 @@ import { positionOfRequest } from './stale-read';
 // What the story says after a server has started with its own list of voters.
 
 const isForced = ({ processes }: World<Raft>): boolean => processes.some(({ disk }) => disk.voters !== null);
+
+const lists = (world: World<Raft>, id: ProcessId, other: ProcessId): boolean =>
+  everyone(membersOf(world, id)).includes(other);
 
 interface Force {
   readonly process: ProcessId;
@@ -83,14 +88,16 @@ function ifReturn(world: World<Raft>, listed: readonly ProcessId[], others: read
   };
 }
 
-/** Two leaders that cannot reach each other, each with its own majority. */
+/** Two leaders that do not hear of each other, each with its own majority. */
 function rivalLeaders(world: World<Raft>): readonly [ProcessId, ProcessId] | null {
   const term = (id: ProcessId): number => termOf(processOf(world, id) as Server);
   const backers = (id: ProcessId): readonly ProcessId[] =>
     reachedBy(world, id).filter((each) => term(each) <= term(id));
   const able = (isForced(world) ? leaders(world) : []).filter((id) => areEnough(membersOf(world, id), backers(id)));
   const [one, other] = able.toSorted((a, b) => a - b);
-  if (one === undefined || other === undefined || areLinked(world, one, other)) return null;
+  if (one === undefined || other === undefined) return null;
+  // A leader sends only to the servers in its list.
+  if (areLinked(world, one, other) && (lists(world, one, other) || lists(world, other, one))) return null;
   return backers(one).some((id) => backers(other).includes(id)) ? null : [one, other];
 }
 
@@ -103,11 +110,36 @@ export function forkedCommit({ past, world, actor }: Event, index: number): Clai
   return claimOf('committed', null, values, { about: about(actor), next: rivalLeaders(world) && ifHeals });
 }
 
-/** Why it matters that a leader steps down for a server that its forced list has left out. */
-export function whyExposed({ step, world, actor }: Event): Sentence | null {
+/** Whether a server with a forced list handles a message from a server that this list has left out. */
+function hearsOutsider({ step, world, actor }: Event): boolean {
   const [from, listed] = [arrivalIn(step)?.from, processOf(world, actor)?.disk.voters];
-  if (from === undefined || !listed || [...listed, ...everyone(membersOf(world, actor))].includes(from)) return null;
-  return unusual(say('because.byForce.reached', { name: nameIn(world, actor) }));
+  return from !== undefined && !!listed && !listed.includes(from) && !lists(world, actor, from);
+}
+
+/** Why a leader steps down, if its forced list has left out the server that deposes it. */
+export const whyDeposed = (event: Event): Sentence | null =>
+  hearsOutsider(event) ? unusual(say('because.byForce.reached', { name: nameIn(event.world, event.actor) })) : null;
+
+/** Whether a step can make a server follow a leader outside its forced list. It needs no replay. */
+export function bringsOutsideLeader({ head }: Past<Raft>, step: Step<Raft>): boolean {
+  const [actor, arrival] = [actorOf(step), arrivalIn(step)];
+  if (actor === null || !arrival || !isFromLeader(arrival.message)) return false;
+  return processOf(head.world, actor)?.disk.voters?.includes(arrival.from) === false;
+}
+
+const isFromLeader = ofTypes('AppendEntries', 'InstallSnapshot');
+
+/** A server begins to follow a leader despite its forced list. That must not suggest that the act is harmless in etcd too. */
+export function outsideLeaderClaim(event: Event): Claim | null {
+  const { past, step, world, actor } = event;
+  const leader = contextOf(processOf(world, actor))?.leader ?? null;
+  if (leader === null || leader !== arrivalIn(step)?.from || !hearsOutsider(event)) return null;
+  const before = contextOf(processOf(worldAt(past, step.index - 1), actor));
+  // A leader that steps down has its own sentence.
+  if (before?.leader === leader || before?.role.type === 'leader') return null;
+  const values = { name: nameIn(world, actor), leader: nameIn(world, leader) };
+  const because = unusual(say('because.followsOutsider', values));
+  return claimOf('followsOutsider', actor, values, { because, about: about(actor, leader), isKey: true });
 }
 
 const ifHeals: WhatIf = { asks: { id: 'story.ask.heals', values: {} }, commands: ['heal'] };
@@ -126,14 +158,15 @@ export function forcedBlame(past: Past<Raft>, hasLoss: boolean): Sentence | null
   const changes = ({ process, step }: Force): boolean =>
     !haveSameVoters(membersOf(worldAt(past, step - 1), process), membersOf(worldAt(past, step), process));
   const forces = forcesIn(past).filter((each) => each.step <= broken && (!hasLoss || changes(each)));
-  const [first] = forces;
-  if (first === undefined) return null;
+  const names = [...new Set(forces.map(({ process }) => nameIn(past, process)))];
+  if (names.length === 0) return null;
+  const all = { name: names[0] ?? '', second: names[1] ?? '', servers: names.length };
   const blame = (id: string, process: ProcessId): Sentence => say(`because.${id}`, { name: nameIn(past, process) });
-  if (rivalLeaders(past.head.world) !== null) return blame('byForce.split', first.process);
+  if (rivalLeaders(past.head.world) !== null) return say('because.byForce.split', all);
   const erased = byOutsider(past, forces, 'truncated');
   if (erased !== undefined) return blame('byForce.erased', erased);
   const deposed = byOutsider(past, forces, 'steppedDown');
-  return deposed === undefined ? blame('byForce', first.process) : blame('byForce.reached', deposed);
+  return deposed === undefined ? say('because.byForce', all) : blame('byForce.reached', deposed);
 }
 
 /** A server with a forced list to which this has happened on a message from outside its list. */
@@ -142,7 +175,7 @@ const byOutsider = (past: Past<Raft>, forces: readonly Force[], what: Raft['mile
     const isSince = milestone === what && forces.some((each) => each.process === process && each.step < step);
     const taken = isSince ? at(past.steps, step) : undefined;
     const from = taken && arrivalIn(taken)?.from;
-    return from !== undefined && !everyone(membersOf(worldAt(past, step - 1), process)).includes(from);
+    return from !== undefined && !lists(worldAt(past, step - 1), process, from);
   })?.process;
 
 /** Takes from a claim what is true only of one cluster. Null if that is the claim itself. */

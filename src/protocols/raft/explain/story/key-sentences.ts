@@ -81,6 +81,7 @@ export const keySentences: KeySentences<Kind> = {
   cutOff: {},
   forced: {},
   goesOn: { isOutcome: true },
+  followsOutsider: { isOutcome: true },
   twoClusters: { isOutcome: true },
   stepsDown: { says: (claim) => line(claim.because?.values.from === undefined ? 'alone' : 'outdated', claim) },
 

@@ -51,6 +51,7 @@ export const claimKinds = [
   'membersCommitted',
   'forced',
   'goesOn',
+  'followsOutsider',
   'twoClusters',
   'stopsRemoved',
   'noneUp',

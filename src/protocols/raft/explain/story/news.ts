@@ -25,7 +25,7 @@ import {
 } from './election-claims';
 import { answered, commitClaim, dropped, membersCommitted } from './entry-claims';
 import type { Event } from './event';
-import { forkedCommit, goesOn, whyExposed } from './forced-list';
+import { bringsOutsideLeader, forkedCommit, goesOn, outsideLeaderClaim, whyDeposed } from './forced-list';
 import { toldBlindVote, withShorterLog } from './forgotten';
 import type { Claim } from './kinds';
 import { newcomerRules, toldNewcomers } from './newcomer-claims';
@@ -60,7 +60,7 @@ export function latestNews(past: Past<Raft>): News | null {
     found = latest.get(step);
     if (found !== undefined) break;
     passed.push(step);
-    if (!isNotable(step) && !savesFirstEntry(past, step) && !bringsList(step) && !answersAfterSave(step)) continue;
+    if (!canBeNews(past, step)) continue;
     const told = newsOf(past, step, index < steps.length - 1 ? worldAt(past, index) : head.world);
     if (told !== null) found = { claim: told, step: step.index };
   }
@@ -73,6 +73,13 @@ export function latestNews(past: Past<Raft>): News | null {
     latest.set(step, ((step.index === newest ? current : found) as News | null | undefined) ?? null);
   return (current as News | null | undefined) ?? null;
 }
+
+const canBeNews = (past: Past<Raft>, step: Step<Raft>): boolean =>
+  isNotable(step) ||
+  savesFirstEntry(past, step) ||
+  bringsList(step) ||
+  answersAfterSave(step) ||
+  bringsOutsideLeader(past, step);
 
 const notable: ReadonlySet<string> = new Set([
   ...['reach', 'reply', 'vote-refused', 'vote-given', 'leader-protected', 'leader-silent', 'newer-term'],
@@ -100,6 +107,8 @@ function newsOf(past: Past<Raft>, step: Step<Raft>, world: World<Raft>): Claim |
   const { occurrence, effects } = step;
   if (occurrence.type === 'act') return actClaim(past, step, world);
   const event = { past, step, world, actor: occurrence.process };
+  const outside = outsideLeaderClaim(event);
+  if (outside !== null) return outside;
   if (isRoutine(event)) return routineClaim(event);
   for (const effect of effects.toSorted((a, b) => rank(a) - rank(b))) {
     const found = effectClaim(event, effect);
@@ -237,7 +246,7 @@ function stepsDown(event: Event): Claim {
     actor,
     { name: nameIn(world, actor) },
     {
-      because: whyExposed(event) ?? because,
+      because: whyDeposed(event) ?? because,
       about: about(actor),
       chapter: overviewOf(world).leader === null ? say('chapter.opening') : null,
       next: aboutRemoved(world),

@@ -12,6 +12,8 @@ export const forcedTruths = {
   'raft.story.claim.goesOn': ({ past }, { name }) =>
     leadsIn(past.head.world, name) &&
     toArray(past.interventions).some(({ act }) => String(act.voters) === String(votersOf(past.head.world, name))),
+  'raft.story.claim.followsOutsider': ({ past: { head } }, { name, leader }) =>
+    !votersOf(head.world, name).includes(named(head.world, leader).id) && !leadsIn(head.world, name),
   'raft.story.claim.twoClusters': ({ past: { head } }, { name, other }) =>
     leadsIn(head.world, name) &&
     leadsIn(head.world, other) &&
