@@ -5,7 +5,7 @@ export const unjudged = {
   'It tells what has just happened, or how a process stands now, and predicts nothing.': [
     ...under('story.end', 'dropped blocked noneBlocked'),
     ...under('zookeeper.story.claim', 'awaitsDisk elected joins notReady'),
-    ...under('zookeeper.story.because', 'sync.snapshot sync.epochStart'),
+    'zookeeper.story.because.sync.snapshot',
     ...under('zookeeper.service.claim', 'failed cannotCall cannotExpire'),
     ...under('zookeeper.service.because', 'disconnected refused calls done shows.calls serverDies'),
     ...under('raft.story', 'claim.keepsAsking because.noVote because.noHeir'),

@@ -10,6 +10,7 @@ import { placeOf, type Server } from '../ensemble';
 import { actClaim } from './act-claim';
 import { brokenClaim } from './broken-claim';
 import { electionClaim, hasCounted, misledClaim, openingClaim } from './election-claims';
+import { withHangUps } from './hung-up';
 import type { Claim } from './kinds';
 import { newsWith } from './news';
 import { isChosenBy, overviewOf } from './overview';
@@ -72,7 +73,7 @@ function situationIn(past: Past<ZooKeeper>): readonly Claim[] {
     leader === null || (candidate !== null && candidate !== leader.id)
       ? [electionClaim(past, (id) => isNewsOld(past, id)), ...dropClaims(past)]
       : [
-          cutOffClaim(world),
+          withHangUps(past, cutOffClaim(world)),
           pendingClaim(world, () => isNewsOld(past)),
           ...lateSyncClaims(past),
           bannedClaim(world),

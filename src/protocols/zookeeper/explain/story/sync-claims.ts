@@ -13,7 +13,7 @@ import type { Transaction } from '../../model/messages';
 import type { Switch } from '../../model/rules';
 import type { LearnerHandler, ZooKeeper } from '../../model/state';
 import { syncInput } from '../../model/synchronization/leader';
-import { counterOf, epochOf, noZxid, shortZxid, startsEpoch, type Zxid } from '../../model/zxid';
+import { counterOf, epochOf, noZxid, shortZxid, type Zxid } from '../../model/zxid';
 import { contextOf, leaderKnownTo, logOf, placeOf, type Server } from '../ensemble';
 import { reportsWholeLog, restingOn, wholeLog } from './basis';
 import { sharedLength } from './committed';
@@ -77,11 +77,16 @@ export function foundLeaderLate(
   return false;
 }
 
-/** The most remarkable cases. */
+/** The most remarkable cases. While the leader serves, a case hides only those that begin after it, or they would be news twice. */
 function claimsFor(past: Past<ZooKeeper>, lead: Lead, learners: readonly LearnerHandler[]): readonly Claim[] {
-  const best = Math.min(...learners.map((learner) => rank(past, lead, learner)));
-  return learners.flatMap((learner) => {
-    const told = rank(past, lead, learner) === best ? tell(past, lead, learner) : null;
+  const cases = learners.map((learner) => ({
+    learner,
+    place: rank(past, lead, learner),
+    since: syncStep(past, lead, learner.sid)?.index ?? 0,
+  }));
+  return cases.flatMap(({ learner, place, since }) => {
+    const isHidden = cases.some((other) => other.place < place && other.since <= since);
+    const told = isHidden ? null : tell(past, lead, learner);
     if (told === null || !lead.serves) return told ?? [];
     return { ...told, rejoining: rejoiningWith(past, past.head.world, { leader: lead.id, learner: learner.sid }) };
   });
@@ -134,17 +139,24 @@ function missing(past: Past<ZooKeeper>, lead: Lead, { sid, lastZxid }: LearnerHa
 const appliedAfter = new WeakMap<Step<ZooKeeper>, number | undefined>();
 
 /** How many writes the leader had applied when it sent its log. Later ones reach the learner as proposals. */
-function appliedAtSync(past: Past<ZooKeeper>, { id, serves, context }: Lead, sid: ProcessId): number {
-  for (let index = past.steps.length - 1; serves && index >= 0; index--) {
-    const step = at(past.steps, index) as Step<ZooKeeper>;
+function appliedAtSync(past: Past<ZooKeeper>, lead: Lead, sid: ProcessId): number {
+  const step = syncStep(past, lead, sid);
+  if (step === null) return lead.context.applied;
+  if (!appliedAfter.has(step))
+    appliedAfter.set(step, contextOf(processOf(worldAt(past, step.index), lead.id))?.applied);
+  return appliedAfter.get(step) ?? lead.context.applied;
+}
+
+/** The step in which a leader has sent its log to a learner. Null unless that leader serves. */
+function syncStep({ steps }: Past<ZooKeeper>, { id, serves }: Lead, sid: ProcessId): Step<ZooKeeper> | null {
+  for (let index = steps.length - 1; serves && index >= 0; index--) {
+    const step = at(steps, index) as Step<ZooKeeper>;
     const isSync = step.effects.some(
       (each) => each.type === 'send' && each.to === sid && each.message.type === 'NEWLEADER',
     );
-    if (!isSync || actorOf(step) !== id) continue;
-    if (!appliedAfter.has(step)) appliedAfter.set(step, contextOf(processOf(worldAt(past, index), id))?.applied);
-    return appliedAfter.get(step) ?? context.applied;
+    if (isSync && actorOf(step) === id) return step;
   }
-  return context.applied;
+  return null;
 }
 
 /** The writes that a learner has dropped, or must drop because its leader does not have them. */
@@ -257,8 +269,7 @@ function tell(past: Past<ZooKeeper>, lead: Lead, handler: LearnerHandler): Claim
           ? 'drop'
           : usual;
   const rules: readonly Switch[] = hasDropped ? ['commit-before-apply'] : why === 'snapshot' ? wholeLog : [];
-  const isEpochStart = why === 'snapshot' && lastZxid > noZxid && startsEpoch(lastZxid);
-  const text = isEpochStart ? 'epochStart' : why === 'empty' ? 'snapshot' : why;
+  const text = why === 'empty' ? 'snapshot' : why;
   const reason = say(`because.sync.${text}`, way === 'equal' ? { epoch: role.epoch } : { name, zxid, ...range });
   const fewer = lost && hasDropped && handler.syncMode === 'TRUNC' ? whyFewer(world, lead, sid, lost) : null;
   const actor = way === 'equal' ? null : way === 'missing' ? lead.id : sid;

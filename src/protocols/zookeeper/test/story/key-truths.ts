@@ -178,7 +178,7 @@ export const keyTruths = Object.fromEntries(
 const routineClaims =
   'noticed votes best enough counted joins sync.equal sync.hasAll sync.empty sync.snapshot follows proposed pending unheard several';
 const routineReasons = `majority groups enoughLeft stillLeads cut heal.all heal.some heal.none heal.reach emptyDisk emptyLog logEnds
-  logEndsBeforeEpoch epochStart sync.epochStart
+  logEndsBeforeEpoch epochStart
   noticed silent votes vote tie paper notCounted counted elected promised fetched orders serves follows observes regained
   sync.equal sync.hasAll sync.missing sync.snapshot sync.inSnapshot
   proposes forwards proposed unheard several committed inEveryQuorum committedByGroups`;

@@ -12,6 +12,31 @@ describe('the story of a ZooKeeper run with slow disks', () => {
     expect(toldIn(...three, ...stalled, 'run 11100ms').join()).not.toContain('the others are still a majority');
   });
 
+  it.each([
+    [3, 'slow disk S1 200x\nslow disk S2 200x', 'two followers, because their slow disks delayed the ACK'],
+    [3, 'crash S1\nslow disk S2 200x', 'S2, because a slow disk delayed the ACK'],
+    [5, 'crash S1\nslow disk S2 200x\nslow disk S3 200x', 'two followers, because their slow disks delayed the ACK'],
+  ])('says why a leader of %i has hung up on the followers that it needs: %j', (servers, acts, reason) => {
+    const front = ['---', `servers: ${servers}`, 'config: {tickTime: 50}', '---', 'run settled'];
+    const said = toldIn(...front, acts, 'leader create /a', 'run 600ms');
+    expect(said).toContain(`It has hung up on ${reason}.`);
+    expect(said.join()).not.toContain('can answer it');
+  });
+
+  it('blames no disk if a cut has kept the ACK away', () => {
+    const dropped = ['isolate S1', 'S3 create /a', 'run 15s', 'heal', 'crash S2', 'run 10ms'];
+    expect(toldIn(...three, ...dropped)).toContain('It has hung up on S1, because the answer did not come in time.');
+  });
+
+  it('tells a DIFF once, although another server drops a write while the slow disk writes it', () => {
+    const diverged = ['crash S4', 'isolate S5', 'S5 create /a', 'run 15s', 'crash S5', 'heal'];
+    const returns = ['leader create /b', 'run settled', 'slow disk S4 50x', 'start S4', 'run until S4 receives DIFF'];
+    const front = ['---', 'servers: 5', '---', 'run settled', 'S5 create /x', 'run settled'];
+    const said = toldIn(...front, ...diverged, ...returns, 'start S5', 'run 2s');
+    expect(said).toContain('S5 now drops write 1.2.');
+    expect(said.filter((text) => text.endsWith('(DIFF).'))).toHaveLength(1);
+  });
+
   it('does not say that a leader which has stepped down is elected and does not know it', () => {
     const said = toldIn(...three, 'S3 create /a "x"', 'run settled', ...stalled, 'run 65s');
     expect(said).toContain('S2 steps down.');
