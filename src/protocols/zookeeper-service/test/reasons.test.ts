@@ -41,6 +41,18 @@ describe('the story with clients', () => {
       expect(because && createTranslator(language)(because)).not.toMatch(/zookeeper|\$t/);
   });
 
+  it.each([
+    ['[S1]', 'crash S1', 'shortList'],
+    ['[S1]', 'cut C1 S1', 'shortList'],
+    ['[S1, S2]', 'crash S1 S2', 'shortList'],
+    ['[S1, S2]', 'crash S1', 'open'],
+    ['[S1]', 'crash S1 S2 S3 S4 S5', 'frozen'],
+  ])('blames the list %s of a client after "%s" only if a longer one would help', (servers, act, kind) => {
+    const setup = `servers: 5\nclients: {C1: {servers: ${servers}, timeout: 8s}}`;
+    const { claims } = saidIn(setup, `run settled\n${act}\nrun 7s`);
+    expect(claims.find((claim) => claim.kind === 'disconnected').because.values.kind).toBe(kind);
+  });
+
   it('says once why a server that is cut off finds no leader', () => {
     const { claims } = toldIn('', 'run settled\nisolate S1\nrun 14s');
     expect(claims.filter(({ because }) => because?.id === 'zookeeper.story.because.stranded')).toHaveLength(1);

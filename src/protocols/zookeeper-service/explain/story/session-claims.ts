@@ -1,6 +1,7 @@
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import { mapGet } from '../../../../engine/kernel/persistent-map';
 import type { Facts } from '../../../../engine/kernel/protocol';
+import { linkOf } from '../../../../engine/kernel/timing-changes';
 import { slice } from '../../../../engine/kernel/vector';
 import { nameIn, processOf } from '../../../../engine/kernel/world';
 import { unusual } from '../../../shared/key-sentences';
@@ -40,6 +41,14 @@ function isLocal({ world }: Event, session: unknown): boolean {
   return world.setup.config.features.localSessionsEnabled && !running.some(({ stable }) => hasSession(stable, session));
 }
 
+/** Whether a client can reach a running server, but none of those in its list. */
+function knowsTooFew({ world, actor }: Event, hosts: readonly ProcessId[]): boolean {
+  const inReach = serversIn(world).processes.filter(
+    ({ id, status }) => status === 'up' && !linkOf(world, actor, id).cut && !linkOf(world, id, actor).cut,
+  );
+  return inReach.length > 0 && !inReach.some(({ id }) => hosts.includes(id));
+}
+
 export function disconnectionClaim(event: Event, { server, reason = null }: Facts): Claim | null {
   const { world, actor } = event;
   const { state } = sessionOf(world, processOf(world, actor));
@@ -51,10 +60,12 @@ export function disconnectionClaim(event: Event, { server, reason = null }: Fact
     lost:
       state === 'expired' && serversIn(world).processes.every(({ disk }) => !hasSession(disk.stable, client.session)),
     holding: client.program?.holds,
+    shortList: state !== 'expired' && knowsTooFew(event, client.hosts),
   };
   const [kind = state === 'expired' ? 'unknown' : state] = Object.entries(kinds).find(([, fits]) => fits) ?? [];
   const isUnusual = kind !== 'open' && kind !== 'frozen';
-  return told(event, 'disconnected', { server: nameIn(world, Number(server)), reason, kind }, { isUnusual });
+  const known = kind === 'shortList' && { count: client.hosts.length, host: nameIn(world, client.hosts[0] ?? actor) };
+  return told(event, 'disconnected', { server: nameIn(world, Number(server)), reason, kind, ...known }, { isUnusual });
 }
 
 /** A client also hears "expired" from a server that has never known its session. */
