@@ -4,14 +4,19 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { entries } from '../../src/cli/entries';
 import { shippedScenarios } from '../../src/cli/shipped';
 import { impossibleStart, judgeEnd } from '../../src/engine/contract/answers';
+import { createTranslator } from '../../src/engine/i18n/translator';
 import type { ProtocolTypes } from '../../src/engine/kernel/protocol';
 import type { Trace } from '../../src/engine/kernel/trace';
-import { type Performance, perform } from '../../src/engine/scenario/play';
+import { toArray } from '../../src/engine/kernel/vector';
+import { saidIn, withNotes } from '../../src/engine/narration/notes';
+import { notesIn, type Performance, perform } from '../../src/engine/scenario/play';
 import { readScript } from '../../src/engine/scenario/read-script';
 import { transcript } from '../../src/engine/scenario/transcript';
+import { tell } from '../../src/engine/story/telling';
 import { readTrace } from '../../src/engine/trace-formats/read-trace';
 import { writeEvents } from '../../src/engine/trace-formats/write-events';
 import { writeTrace } from '../../src/engine/trace-formats/write-trace';
+import { writtenOut } from '../../src/engine/trace-formats/written-out';
 import { packages } from '../../src/protocols/packages';
 import { sourceOf } from '../../src/state/player/source-fixture';
 import { problemsOfToldSteps } from '../algorithms/told-steps';
@@ -32,6 +37,8 @@ const shipped = shippedScenarios().map(({ id, path }) => {
   return { id, path, text, golden: join(dirname(dirname(path)), 'goldens', `${id}.txt`), script: read.script };
 });
 const ids = shipped.map(({ id }) => id);
+
+const english = createTranslator('en');
 
 /** Chinese has a space next to Latin letters and digits. */
 const spaceMissing = /\p{Script=Han}[A-Za-z0-9]|[A-Za-z0-9]\p{Script=Han}/u;
@@ -123,6 +130,12 @@ describe.each(shipped)('the run of $id', ({ id, text, script, golden }) => {
   it('matches its golden story', async () => {
     const story = storyText(playerOver(sourceOf(id, text), entry, performance));
     await expect(story).toMatchFileSnapshot(join(dirname(golden), 'stories', `${id}.txt`));
+  });
+
+  it('has headlines of at most 56 characters, also in print', () => {
+    const telling = withNotes(tell(performance.trace, entry.story), saidIn('en', notesIn(performance)));
+    const headlines = toArray(telling.scenes).map(({ claim }) => english(writtenOut(claim.says)));
+    expect(headlines.filter((headline) => headline.length > 56)).toEqual([]);
   });
 
   it('has sentences with all their values that can all be visited, and a summary with every note and alarm', () =>
