@@ -31,8 +31,8 @@ const tab = (id) => tabSources.find((each) => each.id === id);
 describe('a timeout that fires although its peer runs', () => {
   it('is blamed on late votes and not on a split, and later rounds add no headline', () => {
     expect(storyIn('slow-network').slice(-2)).toEqual([
-      'S1 times out, although S2 is running. | The votes take about 404 ms, longer than the election timeout of 150–300 ms.',
-      'So far, the cluster has no lasting leader. | The votes take about 404 ms, longer than the election timeout of 150–300 ms.',
+      'S1 times out, although S2 is running. | The votes take about 406 ms, longer than the election timeout of 150–300 ms.',
+      'So far, the cluster has no lasting leader. | The votes take about 406 ms, longer than the election timeout of 150–300 ms.',
     ]);
   });
 

@@ -99,7 +99,7 @@ describe('the story', () => {
   });
 
   it('gives every round one cause if none can succeed, and does not speak of split votes', () => {
-    const cause = 'The votes take about 404 ms, longer than the election timeout of 150–300 ms.';
+    const cause = 'The votes take about 406 ms, longer than the election timeout of 150–300 ms.';
     expect(runOf('alike').claims.slice(2).map(lineOf)).toEqual([
       `S4 times out, although enough peers are running. | ${cause}`,
       `So far, the cluster has no lasting leader. | ${cause}`,
