@@ -15,7 +15,7 @@ import { linksAtOnce, namesOf } from './links-at-once';
 import { about, claim, general, news } from './story';
 import { timingAtOnce } from './timing-claim';
 
-export type ActKind = `act.${Act<ProtocolTypes>['type']}`;
+export type ActKind = `act.${Act<ProtocolTypes>['type'] | 'alreadyDown'}`;
 
 const chapters: Readonly<Record<string, string>> = {
   ...{
@@ -46,6 +46,8 @@ export function actClaims<P extends ProtocolTypes>(
   const { act } = done;
   if (act.type === 'heal' && cutsIn(worldAt(past, done.step - 1)) === cutsIn(past.head.world)) return [];
   if ('message' in act) return aboutMessages(past, act.message);
+  if (act.type === 'die' && !isRunning(processOf(worldAt(past, done.step - 1), act.process)))
+    return [alreadyDown(past, act.process)];
   const id = `story.act.${act.type}`;
   const values = { ...valuesOf(past, act, request), ...(act.type === 'partition' && parts(past, voters, act.heals)) };
   const chapter = chapters[act.type];
@@ -70,6 +72,13 @@ export function actClaims<P extends ProtocolTypes>(
 /** Whether the user has stopped a process or cut a link. Other acts, such as a slow link, can only prepare a run. */
 export const hasFaultAct = <P extends ProtocolTypes>({ interventions, setup }: Past<P>): boolean =>
   toArray(interventions).some(({ act }) => faultOf(act, setup.timing) === 'failure');
+
+/** Nobody stops, so this begins no chapter, and a protocol must add nothing about a death. */
+const alreadyDown = <P extends ProtocolTypes>(past: Past<P>, actor: ProcessId): Claim<ActKind> =>
+  claim<ActKind>('act.alreadyDown', general('story.act.alreadyDown', { name: nameIn(past, actor) }), news, {
+    actor,
+    about: about(actor),
+  });
 
 /** Why a client waits for a process that does not run. */
 function whyUnanswered<P extends ProtocolTypes>({ head: { world } }: Past<P>, act: Act<P>): Sentence | null {

@@ -43,15 +43,18 @@ function claimsFor(past: CommitPast, done: Done): readonly Claim[] {
   const known = told.get(done);
   if (known !== undefined) return known;
   const then = rewind(past, done.step);
-  const special = actClaim(then, courseOf(then), done);
   // The news tell a transfer that begins, and the readers what a reader gets.
   const usual = done.act.type === 'request' ? [] : actClaims(then, writeRequest);
-  const claims =
-    special === null
-      ? usual.map((claim) => ({ ...claim, because: reasonFor(then, done) ?? claim.because, ...toldLoss(then, had) }))
-      : [{ ...special, chapter: usual[0]?.chapter ?? null }];
+  const claims = usual[0]?.kind === 'act.alreadyDown' ? usual : inOwnWords(then, done, usual);
   told.set(done, claims);
   return claims;
+}
+
+function inOwnWords(then: CommitPast, done: Done, usual: readonly Claim[]): readonly Claim[] {
+  const special = actClaim(then, courseOf(then), done);
+  return special === null
+    ? usual.map((claim) => ({ ...claim, because: reasonFor(then, done) ?? claim.because, ...toldLoss(then, had) }))
+    : [{ ...special, chapter: usual[0]?.chapter ?? null }];
 }
 
 function reasonFor(past: CommitPast, { act }: Done): Sentence | null {

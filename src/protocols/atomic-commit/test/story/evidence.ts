@@ -22,7 +22,7 @@ export function isTrue(trace: CommitTrace, { says, about, next }: Claim): boolea
     const own = processes.findIndex(({ id }) => nameIn(trace, id) === says.values.name);
     return links[own].every(({ latency }, i) => i === own || latency[0] > setup.timing.latency[1]);
   }
-  if (protocol === 'story.act') return act?.type === kind;
+  if (protocol === 'story.act') return act?.type === (kind === 'alreadyDown' ? 'die' : kind);
   const { values } = says;
   const subjects = about.flatMap((subject) => (subject.type === 'process' ? [processIn(trace, subject.id)] : []));
   const check = evidence[kind];

@@ -237,6 +237,7 @@ export function latestClaim<P extends ProtocolTypes>(
   if (said === undefined || (done.act.type === 'timer' && done.act.after < shortest))
     return latestClaim(rewind(past, (done.step - 1) as StepIndex), tell, tellAct, write);
   const act = { ...said, step: done.step };
+  if (act.kind === 'act.alreadyDown') return act;
   const { type } = done.act;
   const isAboutLinks = ['partition', 'cut', 'heal'].includes(type);
   return isAboutLinks

@@ -39,6 +39,7 @@ export function actClaim(
   const then = rewind(past, index, { world, ghost: null });
   const [plain] = actClaims(then, shortRequest, counted);
   if (plain === undefined || occurrence.type !== 'act') return null;
+  if (plain.kind === 'act.alreadyDown') return plain;
   const { act } = occurrence;
   if (act.type === 'timer' && !isNewsTimer(world, act)) return null;
   if (act.type === 'request') {

@@ -14,6 +14,7 @@ export const actTruths: Readonly<Record<string, Truth>> = {
     toArray(past.interventions).some(({ act }) => act.type === 'request' && act.isAdded),
   'story.act.crash': isDown,
   'story.act.die': isDown,
+  'story.act.alreadyDown': isDown,
   'story.act.pause': inWorld((world, { name }) => named(world, name)?.status === 'paused'),
   'story.act.resume': inWorld((world, { name }) => named(world, name)?.status === 'up'),
   'story.act.start': inWorld((world, { name }) => named(world, name)?.status === 'up'),

@@ -160,6 +160,7 @@ function actClaim(past: Past<Service>, act: Act<Service>, event: Event | null): 
     (request) => clipped(withoutZeros(writeRequest(request)), 12),
     past.setup.config.voters,
   );
+  if (plain?.kind === 'act.alreadyDown') return plain;
   const links = linksAtOnce(past);
   const what = links?.from.length === 1 && links.to.length === 1 ? links.what : null;
   if (plain !== null && what !== null && messages.includes(what)) return { ...plain, because: say(`message.${what}`) };

@@ -36,6 +36,7 @@ export function actClaim(
 ): Claim | null {
   const [plain] = actClaims(rewind(past, index, { world, ghost: null }), requestText, world.setup.config.voters);
   if (plain === undefined || occurrence.type !== 'act') return null;
+  if (plain.kind === 'act.alreadyDown') return plain;
   const { act } = occurrence;
   // A server answers a read at once, and refuses all clients while it has no leader.
   const answer = act.type === 'request' ? answerClaim(world, act.process, effects) : null;

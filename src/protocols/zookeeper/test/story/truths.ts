@@ -247,6 +247,7 @@ export const lastingTruths: Readonly<Record<string, Truth>> = {
       ),
   'story.act.crash': (world, { name }) => isDown(world, name),
   'story.act.die': (world, { name }) => isDown(world, name),
+  'story.act.alreadyDown': (world, { name }) => isDown(world, name),
   'story.act.pause': (world, { name }) => named(world, name)?.status === 'paused',
   'story.act.resume': (world, { name }) => named(world, name)?.status === 'up',
   'story.act.start': (world, { name }) => named(world, name)?.status === 'up',
