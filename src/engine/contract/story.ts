@@ -99,6 +99,8 @@ export interface OwnVerb {
   readonly form?: VerbForm;
   /** The process that the command takes out of the cluster. The click also stops it. */
   readonly removes?: ProcessId;
+  /** The timer of its process that the command fires. */
+  readonly fires?: string;
 }
 
 /** A run that ends at the playhead. */

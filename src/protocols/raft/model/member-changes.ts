@@ -116,7 +116,7 @@ function changed({ stable, rulesOff }: RaftContext, { changes, joint }: MemberRe
 const sameIds = (a: Members['voters'], b: Members['voters']): boolean => a.join() === b.join();
 
 /** Why the leader may not change the members now. */
-function obstacleTo(knows: RaftContext): string | null {
+export function obstacleTo(knows: RaftContext): string | null {
   const { stable, commitIndex, rulesOff } = knows;
   if (leadOf(knows).newcomers !== null) return 'newcomers';
   if (holds(rulesOff, 'one-change-at-a-time') && newestMembership(stable.log).index > commitIndex) return 'change';

@@ -5,7 +5,7 @@ import { processId, type StepIndex } from '../../../engine/kernel/ids';
 import { worldAt } from '../../../engine/kernel/run';
 import type { Sentence } from '../../../engine/kernel/sentence';
 import { last, lowerBound, toArray } from '../../../engine/kernel/vector';
-import { isRunning, nameIn, type Process, type Reached, type World } from '../../../engine/kernel/world';
+import { nameIn, type Process, type Reached, type World } from '../../../engine/kernel/world';
 import { actClaims } from '../../shared/act-claims';
 import { unusual } from '../../shared/key-sentences';
 import { ringOf } from '../../shared/ring';
@@ -51,7 +51,7 @@ export const story: Story<Shop> = {
   write: () => 'O order 1',
   verb: (process, world) => (process.kind === 'order' ? null : verbOf('read', process, world)),
   moreVerbs: (process, world) =>
-    process.kind === 'order' || !isRunning(process) ? [] : [verbOf('take 1', process, world)],
+    process.kind === 'order' || process.status !== 'up' ? [] : [verbOf('take 1', process, world)],
   endings: ({ type }) => (type === 'order' ? { ok: say('story.ending.ok'), error: say('story.ending.error') } : null),
 };
 

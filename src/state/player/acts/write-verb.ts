@@ -7,12 +7,13 @@ import type { AnyWorld } from '../../../engine/runs/any-trace';
 import { tokenize } from '../../../engine/scenario/tokens';
 import { asWord } from '../../../engine/text/as-word';
 
-/** A card's own Write. It asks for the values, and the defaults are those of the usual request. Null if nobody would take it. */
+/** A card's own Write. It asks for the values, and the defaults are those of the usual request. Null if nobody would take it, or if it is not about this card. */
 export function writeVerb({ write, buttons }: Story<ProtocolTypes>, world: AnyWorld, id: ProcessId): OwnVerb | null {
   const command = write(world, id);
   if (command === null) return null;
   const read = tokenize(command);
   const words = read.ok ? read.tokens.map(({ text }) => text) : [];
+  if (!words.includes(nameIn(world, id))) return null;
   const [name = ''] = words;
   const did = { id: 'story.did.write', values: { name } };
   if (buttons === undefined) return { says: { id: 'story.verb.write', values: {} }, did, command };

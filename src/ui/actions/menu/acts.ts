@@ -31,14 +31,15 @@ export function verbsFor(process: Process<ProtocolTypes>, world: AnyWorld, { sto
   const sides = sidesOf(world);
   const isWithOthers =
     new Set(sides).size === 2 && sides.filter((side) => side === sides[positionOf(world, id)]).length > 1;
+  const network: Verb = isCutOff(world, id)
+    ? { id: 'heal', deed: { type: 'heal', who: isWithOthers ? [] : [id] } }
+    : { id: 'isolate', deed: { type: 'partition', groups: [[id]] } };
   return [
     ...(status === 'paused' ? [{ id: 'resume', deed: { type: 'resume', process: id } } as const] : []),
     isUp
       ? { id: 'crash', deed: { type: 'crash', process: id } }
       : { id: 'start', deed: { type: 'start', process: id }, ...(hasDied && { says: restart }) },
-    isCutOff(world, id)
-      ? { id: 'heal', deed: { type: 'heal', who: isWithOthers ? [] : [id] } }
-      : { id: 'isolate', deed: { type: 'partition', groups: [[id]] } },
+    ...(world.processes.length > 1 ? [network] : []),
     ...(verb
       ? [{ id: own ? 'own' : 'write', says: verb.says, did: verb.did, form: verb.form, deed: verb.command }]
       : []),

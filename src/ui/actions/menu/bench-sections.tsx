@@ -6,15 +6,15 @@ import type { AnyWorld } from '../../../engine/runs/any-trace';
 import { ownName } from '../../../engine/story/own-name';
 import { usePlayer } from '../../../state/player/use-player';
 import { Select } from '../../controls';
-import type { AnyAct } from './menu-items';
+import type { AnyAct, MenuItem } from './menu-items';
 import { MenuRows, MenuSection } from './menu-rows';
-import { diskItems, linkItems, timerItems } from './process-items';
+import { linkItems, timerItems } from './process-items';
 import { RequestForm } from './request-form';
 
 interface BenchSectionsProps {
   readonly process: Process<ProtocolTypes>;
   readonly world: AnyWorld;
-  readonly hasDisk: boolean;
+  readonly disk: readonly MenuItem[];
   /** The button that opens the form for a partition. */
   readonly split: JSX.Element;
   /** The button that lists what the disk can forget. */
@@ -23,7 +23,7 @@ interface BenchSectionsProps {
 }
 
 /** What the Workbench adds to the menu of a process: links, the disk, timers and requests. */
-export function BenchSections({ process, world, hasDisk, split, forget, perform }: BenchSectionsProps): JSX.Element {
+export function BenchSections({ process, world, disk, split, forget, perform }: BenchSectionsProps): JSX.Element {
   const t = useWords();
   const { portrait, dialect } = usePlayer(({ entry }) => entry);
   const name = nameIn(world, process.id);
@@ -51,10 +51,10 @@ export function BenchSections({ process, world, hasDisk, split, forget, perform 
           <MenuRows key={other.id} items={linkItems(world, process, other)} perform={perform} />
         </section>
       )}
-      {hasDisk && (
+      {disk.length > 0 && (
         <section>
           <h2>{t('menu.section.disk')}</h2>
-          <MenuRows items={diskItems(process)} perform={perform} />
+          <MenuRows items={disk} perform={perform} />
           {forget}
         </section>
       )}

@@ -27,7 +27,7 @@ function itemsIn(world: AnyWorld): readonly MenuItem[] {
 }
 const idsOf = (items: readonly MenuItem[]): readonly string[] => items.map(({ id }) => id);
 
-const repairs = ['start', 'usualDisk', 'usualClock', 'healLink', 'healTo', 'usualLink', 'loseNothing'];
+const repairs = ['usualDisk', 'usualClock', 'healLink', 'healTo', 'usualLink', 'loseNothing'];
 const harm = 'slow disk S1 5x\nskew S1 2x\ncut S1 S2\nslow S1 S2 3x\nloss S1 S2 20%\ncrash S1';
 
 describe('the verbs of a process', () => {

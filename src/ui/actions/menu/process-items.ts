@@ -13,13 +13,10 @@ type AnyProcess = Process<ProtocolTypes>;
 const slower: Amount = { value: 10, least: runLimits.factor.from, most: runLimits.factor.to, unit: '×' };
 const share: Amount = { value: 20, least: 0, most: 99.9, unit: '%' };
 
+/** The rarer ways to stop a process. Resume and Restart are among the verbs of its card. */
 export const lifeItems = ({ id: process, status }: AnyProcess): readonly MenuItem[] => [
-  status === 'up'
-    ? plain('pause', { type: 'pause', process })
-    : status === 'paused'
-      ? plain('resume', { type: 'resume', process })
-      : plain('start', { type: 'start', process }),
-  ...(status === 'dead' ? [] : [plain('die', { type: 'die', process })]),
+  ...(status === 'up' ? [plain('pause', { type: 'pause', process })] : []),
+  ...(status === 'up' || status === 'paused' ? [plain('die', { type: 'die', process })] : []),
 ];
 
 export const diskItems = ({ id: process, disk }: AnyProcess): readonly MenuItem[] => [
@@ -78,17 +75,27 @@ export const clockItems = ({ id: process, skew }: AnyProcess): readonly MenuItem
     : plain('usualClock', { type: 'skew', process, factor: 1 }),
 ];
 
+const timersOf = (process: AnyProcess): readonly string[] => Object.keys(isRunning(process) ? process.timers : {});
+
 /** Zero milliseconds fires a timer now. */
 export const timerItems = (process: AnyProcess, textOf: (timer: string) => string): readonly MenuItem[] =>
-  Object.keys(isRunning(process) ? process.timers : {}).map((timer) =>
+  timersOf(process).map((timer) =>
     item('timer', (ms) => ({ type: 'timer', process: process.id, timer, after: milliseconds(ms) }), span, {
       timer: textOf(timer),
     }),
   );
 
 /** In a run by hand, the user fires each timer. */
-export const firingItems = (process: AnyProcess, textOf: (timer: string) => string): readonly MenuItem[] =>
-  timerItems(process, textOf).map((each) => ({ ...each, id: 'fire', amount: null }));
+export const firingItems = (
+  process: AnyProcess,
+  textOf: (timer: string) => string,
+  except?: string,
+): readonly MenuItem[] =>
+  timersOf(process)
+    .filter((timer) => timer !== except)
+    .map((timer) =>
+      plain('fire', { type: 'timer', process: process.id, timer, after: milliseconds(0) }, { timer: textOf(timer) }),
+    );
 
 /** What can happen between two processes. */
 export function linkItems(world: AnyWorld, { id: from }: AnyProcess, { id: to }: AnyProcess): readonly MenuItem[] {

@@ -1,7 +1,6 @@
 import { type JSX, useState } from 'react';
 import type { Variables } from '../../../engine/contract/algorithm';
 import { useWords } from '../../../engine/i18n/use-words';
-import { isByHand } from '../../../engine/kernel/by-hand';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
 import { isRunning, nameIn, type Process } from '../../../engine/kernel/world';
 import type { AnyWorld } from '../../../engine/runs/any-trace';
@@ -11,11 +10,11 @@ import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
 import { Menu } from '../../controls/menu';
 import { hasScissors } from '../hands/offer-scissors';
 import { BenchSections } from './bench-sections';
-import { goingOn } from './going-on';
 import type { AnyAct } from './menu-items';
 import { MenuRows } from './menu-rows';
 import { OwnItems } from './own-items';
-import { clockItems, firingItems, forgetActs, lifeItems, moveActs, peerItems, plainDiskItems } from './process-items';
+import { clockItems, peerItems } from './process-items';
+import { processOffers } from './process-offers';
 import { VariableList } from './variable-list';
 import './process-menu.css';
 
@@ -32,12 +31,13 @@ export interface ProcessMenuProps {
 export function ProcessMenu({ process, world, variables, anchor, perform, close }: ProcessMenuProps): JSX.Element {
   const t = useWords();
   const player = usePlayerStore();
-  const { story, portrait, protocol } = usePlayer(({ entry }) => entry);
+  const entry = usePlayer((state) => state.entry);
   const isWorkbench = usePlayer((state) => state.isWorkbench);
   const openDialog = useOpenDialog();
   const [shown, show] = useState<'all' | 'links' | 'losses'>('all');
   const name = nameIn(world, process.id);
-  const hasDisk = story.place(process, world).isDiskless !== true;
+  const timerName = (timer: string): string => ownName(t, entry.portrait, `timer.${timer}`);
+  const { goOn, timers, life, disk, losses, move } = processOffers(process, world, { entry, isWorkbench, timerName });
   const openSplit = (): void => {
     close();
     openDialog('partition');
@@ -48,7 +48,6 @@ export function ProcessMenu({ process, world, variables, anchor, perform, close 
     </button>
   );
   const menu = { name: t('menu.of', { what: name }), anchor, close };
-  const losses = forgetActs(process, protocol);
   const forget = losses.length > 0 && (
     <button type="button" onClick={() => show('losses')} data-menu-item="forget">
       {t('menu.forget')}
@@ -83,16 +82,12 @@ export function ProcessMenu({ process, world, variables, anchor, perform, close 
         </section>
       </Menu>
     );
-  const timers = isByHand(world) ? firingItems(process, (timer) => ownName(t, portrait, `timer.${timer}`)) : [];
-  const more = isWorkbench ? clockItems(process) : hasDisk ? plainDiskItems(process, world, story) : [];
-  const move = moveActs(world, process.id);
-  const goOn = isRunning(process) ? goingOn(world, { story, protocol }) : null;
   return (
     <Menu {...menu}>
       <section className="process-menu">
         <h2>{name}</h2>
         {variables && <VariableList variables={variables} isOnDisk={!isRunning(process)} />}
-        <OwnItems verbs={story.moreVerbs?.(process, world) ?? []} perform={perform} close={close} />
+        <OwnItems verbs={entry.story.moreVerbs?.(process, world) ?? []} perform={perform} close={close} />
         {goOn?.refusal === null && (
           <button type="button" onClick={() => perform(goOn.acts, t('menu.goOn.did'))} data-menu-item="goOn">
             {t('menu.goOn')}
@@ -103,24 +98,24 @@ export function ProcessMenu({ process, world, variables, anchor, perform, close 
             {t('menu.goOn.refused', { why: goOn.refusal })}
           </p>
         )}
-        <MenuRows items={[...timers, ...lifeItems(process), ...more]} perform={perform} />
+        <MenuRows items={[...timers, ...life, ...(isWorkbench ? clockItems(process) : disk)]} perform={perform} />
         {!isWorkbench && forget}
+        {!isWorkbench && move !== null && (
+          <button
+            type="button"
+            onClick={() => perform(move.acts, t(`story.did.${move.id}`, { name }))}
+            data-menu-item={move.id}
+          >
+            {t(`menu.${move.id}`)}
+          </button>
+        )}
         {!isWorkbench && world.processes.length > 1 && (
-          <>
-            <button
-              type="button"
-              onClick={() => perform(move.acts, t(`story.did.${move.id}`, { name }))}
-              data-menu-item={move.id}
-            >
-              {t(`menu.${move.id}`)}
-            </button>
-            <button type="button" onClick={() => show('links')} data-menu-item="links">
-              {t('hands.oneLink')}
-            </button>
-          </>
+          <button type="button" onClick={() => show('links')} data-menu-item="links">
+            {t('hands.oneLink')}
+          </button>
         )}
       </section>
-      {isWorkbench && <BenchSections {...{ process, world, perform, hasDisk, split, forget }} />}
+      {isWorkbench && <BenchSections {...{ process, world, perform, disk, split, forget }} />}
     </Menu>
   );
 }

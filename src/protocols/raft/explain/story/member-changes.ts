@@ -4,8 +4,10 @@ import type { ProcessId } from '../../../../engine/kernel/ids';
 import { oncePer } from '../../../../engine/kernel/once-per';
 import type { Trace } from '../../../../engine/kernel/trace';
 import { toArray } from '../../../../engine/kernel/vector';
-import { nameIn, type World } from '../../../../engine/kernel/world';
+import { nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { isRecord } from '../../../shared/fields';
+import { leadOf } from '../../model/lead';
+import { obstacleTo } from '../../model/member-changes';
 import { everyone } from '../../model/members';
 import type { Raft } from '../../model/state';
 import { most } from '../dialect/setup-reader';
@@ -21,6 +23,13 @@ export function isRemoved(world: World<Raft>, id: ProcessId): boolean {
   if (everyone(overviewOf(world).members).includes(id)) return false;
   const changes = toArray(world.requests).flatMap(({ request }) => (request.type === 'change' ? request.changes : []));
   return changes.findLast((change) => change.id === id)?.type === 'leave';
+}
+
+/** Whether a leader would begin a change of the members now. It makes one change at a time, and none during a handover. */
+export function takesChange(world: World<Raft>): boolean {
+  const { leader } = overviewOf(world);
+  if (leader === null || !isUp(processOf(world, leader.id))) return false;
+  return leadOf(leader.context).heir === null && obstacleTo(leader.context) === null;
 }
 
 /** The servers that start only by an act, and have not done so yet. */
@@ -57,7 +66,7 @@ const sparesIn = ({ setup }: World<Raft>): number => setup.processes.length - ev
 function newServer(fields: Fields, world: World<Raft>): NewServer | null {
   const { leader } = overviewOf(world);
   const { processes, code } = world.setup;
-  if (leader === null || code !== undefined || !isUp(world.processes.find(({ id }) => id === leader.id))) return null;
+  if (leader === null || code !== undefined || !takesChange(world)) return null;
   const asked = nameIn(world, leader.id);
   const called = (name: string) => ({ says: say('verb.addServer'), name, command: `${asked} add ${name}` });
   // The user has gone back to a moment before this server started.

@@ -1,6 +1,7 @@
 import type { OwnVerb, Story } from '../../../../engine/contract/story';
 import { wordTerm } from '../../../../engine/contract/word-term';
-import { isRunning, nameIn } from '../../../../engine/kernel/world';
+import { isRunning, nameIn, processOf } from '../../../../engine/kernel/world';
+import { leadOf } from '../../model/lead';
 import { everyone, isVoter } from '../../model/members';
 import type { Raft } from '../../model/state';
 import { stateOf } from '../cluster';
@@ -11,8 +12,8 @@ import { face, isGone, ring, stoppedFace } from './face';
 import { fields } from './fields';
 import { electionPart, keySentences } from './key-sentences';
 import { logs } from './logs';
-import { members as memberChanges } from './member-changes';
-import { overviewOf } from './overview';
+import { members as memberChanges, takesChange } from './member-changes';
+import { isUp, overviewOf } from './overview';
 import { place } from './place';
 import { receipts } from './receipts';
 import { say } from './say';
@@ -67,19 +68,24 @@ export const story: Story<Raft> = {
     const { members, leader } = overviewOf(world);
     const name = nameIn(world, server.id);
     if (stateOf(server) === 'leader') return null;
-    if (!isVoter(members, server.id)) return leader && verbOf('join', name, `${nameIn(world, leader.id)} add ${name}`);
+    if (!isVoter(members, server.id))
+      return leader && takesChange(world) ? verbOf('join', name, `${nameIn(world, leader.id)} add ${name}`) : null;
     return isRunning(server) && server.timers.electionTimeout
-      ? verbOf('timeOut', name, `timer ${name} electionTimeout in 0ms`)
+      ? { ...verbOf('timeOut', name, `timer ${name} electionTimeout in 0ms`), fires: 'electionTimeout' }
       : null;
   },
   /** Only the leader takes these requests, whichever server they are about. */
-  moreVerbs({ id }, world) {
+  moreVerbs(server, world) {
+    const { id } = server;
     const { members, voters, leader } = overviewOf(world);
-    if (leader === null) return [];
+    if (leader === null || !isUp(processOf(world, leader.id))) return [];
+    const canLead = isRunning(server) && voters.includes(id);
     const [name, asked] = [nameIn(world, id), nameIn(world, leader.id)];
     const verbs = [
-      ...(everyone(members).includes(id) && voters.some((other) => other !== id) ? ['remove'] : []),
-      ...(voters.includes(id) && id !== leader.id ? ['transfer'] : []),
+      ...(takesChange(world) && everyone(members).includes(id) && voters.some((other) => other !== id)
+        ? ['remove']
+        : []),
+      ...(canLead && id !== leader.id && id !== leadOf(leader.context).heir ? ['transfer'] : []),
     ];
     return verbs.map((verb) => ({
       ...verbOf(verb, name, `${asked} ${verb} ${name}`),

@@ -33,13 +33,13 @@ it('does not say that one majority commits a write during a joint change', () =>
   expect(told(...elected, 'S1 joint add S4 add S5', 'S1 set x 1').ids.at(-1)).toBe('raft.story.because.joint');
 });
 
-it('offers to remove a dead follower, and to hand over to it', () => {
+it('offers to remove a dead follower, but not to hand over to it', () => {
   const { world } = told(...elected, 'crash S3');
   const commands = world.processes.map((each) => story.moreVerbs?.(each, world).map(({ command }) => command));
   expect(commands.slice(0, 4)).toEqual([
     ['S1 remove S1'],
     ['S1 remove S2', 'S1 transfer S2'],
-    ['S1 remove S3', 'S1 transfer S3'],
+    ['S1 remove S3'],
     ['S1 remove S4'],
   ]);
 });
