@@ -35,7 +35,10 @@ it.each([
   [paxos, 'P2 propose x; run 0.1ms', 'kill', 'crash P2'],
   [paxos, 'crash P1', 'write', 'P2 propose x'],
   [paxos, 'P1 propose x; run settled', 'write', 'P2 propose y'],
-  [paxos, 'P1 propose x; run settled; P2 propose y; run settled', 'write', 'startOver'],
+  [paxos, 'P1 propose x; run settled; P2 propose y; run settled', 'write', 'decided'],
+  ['protocol: paxos-commit', 'P1 transfer 10; run settled', 'write', 'decided'],
+  [paxos, 'P1 propose x; run settled; crash P1; run settled', 'kill', 'noLeader'],
+  ['protocol: paxos-commit', 'P1 transfer 10; run settled; crash C; run settled', 'kill', 'crash A1'],
   [twoPhase, '', 'split', 'partition P3 / C P1 P2'],
   [twoPhase, 'crash C', 'kill', 'noLeader'],
   [twoPhase, 'crash C', 'write', 'notRunning'],
@@ -58,6 +61,22 @@ it.each([
   expect(voters.filter(({ id, status }) => far.includes(id) && status === 'up')).toHaveLength(3);
 });
 
+it('keeps the name Propose after the decision', () => {
+  const nameAfter = (commands) =>
+    buttonsOf(clusterOf(paxos, commands).getState()).find(({ id }) => id === 'write').name;
+  expect(nameAfter('P1 propose x; run settled; P2 propose y; run settled')).toEqual(nameAfter(''));
+});
+
+it('offers to kill a proposer mid-proposal again only when it is back', () => {
+  const { getState } = clusterOf(paxos, 'P1 propose x; run settled');
+  const effects = (['kill', 'restore'] as const).map((id) => {
+    pressButton(getState(), id);
+    getState().toEnd();
+    return effectOf(getState(), 'kill');
+  });
+  expect(effects).toEqual(['noLeader', 'point']);
+});
+
 it('restores all as one step for Undo', () => {
   const { getState } = clusterOf('servers: 3', 'die S1; pause S2; cut S2 S3');
   pressButton(getState(), 'restore');
@@ -76,6 +95,7 @@ it.each([
   ['servers: 3', 'note "Your turn."', 'kill'],
   [twoPhase, 'crash C', 'restore'],
   [paxos, 'crash A2', null],
+  [paxos, 'crash A2; P1 propose x; run settled; P2 propose y; run settled', null],
   ['servers: 3', 'S1 create /a 1; run settled', null],
   ['servers: 3', 'crash S2; crash S3; run settled', 'restore'],
 ])('with %s, at rest after "%s", the main button is %s', (setup, commands, id) => {

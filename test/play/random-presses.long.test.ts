@@ -74,8 +74,8 @@ function expectTruthAndRecovery({ getState }: PlayerStore, seed: number): void {
   pressButton(getState(), 'restore');
   getState().toEnd();
   expect(effectOf(getState(), 'restore'), where()).toBe('nothingBroken');
-  // A decided Paxos offers Start over. A client that asks anyway gets the decision.
-  if (effectOf(getState(), 'write') === 'startOver') getState().actByKey('write');
+  // A decided Paxos disables its button. A client that asks anyway gets the decision.
+  if (effectOf(getState(), 'write') === 'decided') getState().actByKey('write');
   else expect(pressButton(getState(), 'write'), where()).toBe(true);
   expect(last(currentTrace(getState()).head.world.requests)?.step, where()).toBe(getState().step);
   getState().toEnd();

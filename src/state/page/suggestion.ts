@@ -46,7 +46,8 @@ export const mainButton = oncePer((state: PlayerState): ButtonId | null => {
   // A scenario that ends with a note hands over to the user, and its last question says how.
   const handsOver = state.notes.at(-1)?.step === state.scriptEnd && !isChanged(state);
   if (asked === 'write' || (asked === 'kill' && handsOver)) return asked;
-  return isEnabled('restore') && (!isEnabled('write') || needsRepair(state)) ? 'restore' : null;
+  const isDecided = state.entry.story.buttons?.request(worldAtPlayhead(present)).type === 'decided';
+  return isEnabled('restore') && ((!isEnabled('write') && !isDecided) || needsRepair(state)) ? 'restore' : null;
 });
 
 /** Whether the story has ended without a leader, with a wait, or with a question about a repair. */

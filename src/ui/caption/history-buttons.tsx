@@ -2,7 +2,6 @@ import type { JSX } from 'react';
 import { useWords } from '../../engine/i18n/use-words';
 import { startOver } from '../../state/page/start-over';
 import { usePageStore } from '../../state/page/use-page';
-import { buttonsOf } from '../../state/player/acts/buttons';
 import { canUndo } from '../../state/player/acts/history';
 import { isChanged } from '../../state/player/branches/branches';
 import { isUsersTurn } from '../../state/player/run/by-hand';
@@ -25,10 +24,7 @@ export function HistoryButtons(): JSX.Element | null {
   const player = usePlayerStore();
   const { history, parts } = useLayout();
   const hasUndo = useHasUndo();
-  // Once a value is decided, Write itself starts over.
-  const canStartOver = usePlayer(
-    (state) => isChanged(state) && buttonsOf(state).every(({ effect }) => effect.type !== 'startOver'),
-  );
+  const canStartOver = usePlayer(isChanged);
   if (parts.isAsked) return null;
   const button = (name: string, text: string, act: () => void): JSX.Element => (
     <Button ref={returnsFocus} kind="quiet" className={name} onClick={act} data-testid={name}>

@@ -27,7 +27,6 @@ export interface ActButton {
     | { readonly type: 'acts'; readonly acts: readonly AnyAct[] }
     | { readonly type: 'command'; readonly command: string }
     | { readonly type: 'point'; readonly reached: ReachedPoint }
-    | { readonly type: 'startOver' }
     | { readonly type: 'disabled'; readonly reason: Sentence };
 }
 
@@ -91,8 +90,7 @@ const withStar = oncePer((reached: ReachedPoint) => {
 });
 
 function requestButton(id: ButtonId, name: Sentence, usual: UsualRequest): ActButton {
-  if (usual.type === 'decided')
-    return { id, name: { id: 'story.startOver', values: {} }, effect: { type: 'startOver' } };
+  if (usual.type === 'decided') return { id, name, effect: disabled('decided') };
   const { target } = usual;
   return usual.type === 'possible'
     ? { id, name, target, effect: { type: 'command', command: usual.command } }

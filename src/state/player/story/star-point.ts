@@ -1,9 +1,10 @@
 import type { CrashPoint } from '../../../engine/contract/crash-point';
 import { isByHand } from '../../../engine/kernel/by-hand';
 import { at } from '../../../engine/kernel/vector';
+import { isRunning, processOf } from '../../../engine/kernel/world';
 import { type CrashStart, type Origin, startAt, startingSteps } from '../../../engine/runs/crash-points/start';
 import { strike } from '../../../engine/runs/crash-points/strike';
-import { currentTrace, runUpTo } from '../../../engine/runs/selectors';
+import { currentTrace, runUpTo, worldAtPlayhead } from '../../../engine/runs/selectors';
 import { cached, finish, type Work } from '../../../engine/runs/work';
 import type { PlayerState, ReachedPoint } from '../contract';
 import { isUntouchedTab, keptStart, originOf } from './point-origin';
@@ -21,7 +22,12 @@ export function starPoint(state: PlayerState): ReachedPoint | null {
   const reached = finish(cached(owner, `star ${isOpening}`, reach(origin, point, isOpening)));
   // After a point, Kill replays the same request as the panel.
   const kept = reached?.start.isReplay ? keptStart(state) : null;
-  return (kept && finish(cached(kept, 'star', reachFrom({ ...kept, isReplay: true }, point)))) ?? reached;
+  const again = kept && finish(cached(kept, 'star', reachFrom({ ...kept, isReplay: true }, point)));
+  // A replay begins in the past, but the button must not name a process whose card is dead.
+  const world = worldAtPlayhead(state.life ?? state);
+  return (
+    [again, reached].find((each) => each && (isOpening || isRunning(processOf(world, each.struck.victim)))) ?? null
+  );
 }
 
 function isSettled(state: PlayerState): boolean {

@@ -1,7 +1,5 @@
 import { type JSX, type MouseEvent, useId } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
-import { startOver } from '../../../state/page/start-over';
-import { usePageStore } from '../../../state/page/use-page';
 import { type ButtonId, buttonsOf, pressButton } from '../../../state/player/acts/buttons';
 import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
 import { Button } from '../../controls/button';
@@ -11,7 +9,6 @@ import './act-buttons.css';
 /** One of the usual acts. A disabled button still takes the focus, and then shows its reason. */
 export function ActButton({ id, isMain }: { readonly id: ButtonId; readonly isMain: boolean }): JSX.Element | null {
   const t = useWords();
-  const page = usePageStore();
   const player = usePlayerStore();
   const button = usePlayer((state) => buttonsOf(state).find((each) => each.id === id));
   const reasonId = useId();
@@ -24,8 +21,7 @@ export function ActButton({ id, isMain }: { readonly id: ButtonId; readonly isMa
     if (effect.type === 'disabled') return currentTarget.focus();
     // Most acts disable their button, and its reason would then look like a refusal.
     if (detail > 0) currentTarget.blur();
-    if (effect.type === 'startOver') startOver(page);
-    else pressButton(player.getState(), id);
+    pressButton(player.getState(), id);
   };
   return (
     <>
