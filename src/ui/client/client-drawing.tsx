@@ -3,10 +3,11 @@ import type { Instant } from '../../engine/kernel/ids';
 import type { Box } from '../layout/box';
 import type { ClientDesign } from '../layout/client-designs';
 import { middleOf, type Row } from '../stage/row';
-import type { Point } from '../stage/ways';
+import { type Point, translateTo } from '../stage/ways';
 import { ClientCard } from './client-card';
 import type { ClientFacts, WireEnd } from './client-facts';
 import { LastCalls } from './last-calls';
+import { placeTear } from './place-tear';
 
 interface ClientDrawingProps {
   readonly facts: ClientFacts;
@@ -41,10 +42,13 @@ export function ClientDrawing({
   const drop = isInRow ? Math.max(0, design.font - design.line.top) : 0;
   const heard = receipts.at(-1)?.heard;
   const isOpen = heard === 'waiting' || (heard === 'noAnswer' && lastServer?.isDown === true);
-  const wireTo = ({ id, isDown, isShort }: WireEnd, hasNewest: boolean): JSX.Element | null => {
+  const middleOfCard = (id: WireEnd['id'] | undefined): number | null => {
     const card = cards.find((each) => each.id === id);
-    if (card === undefined) return null;
-    const x = middleOf(card);
+    return card === undefined ? null : middleOf(card);
+  };
+  const wireTo = ({ id, isDown, isShort }: WireEnd, hasNewest: boolean): JSX.Element | null => {
+    const x = middleOfCard(id);
+    if (x === null) return null;
     return (
       <ClientWire
         from={{
@@ -56,6 +60,7 @@ export function ClientDrawing({
         isDown={isDown}
         hasNewest={hasNewest}
         isTorn={design.wire > leastTornWire && hasNewest && isDown && heard === 'noAnswer'}
+        liveX={lastServer === null ? null : middleOfCard(server?.id)}
       />
     );
   };
@@ -91,13 +96,15 @@ interface ClientWireProps {
   readonly hasNewest: boolean;
   /** The server has died before it could answer. Only a high line has room for that sign. */
   readonly isTorn: boolean;
+  /** Where a second wire ends. The two run together as far as they can. */
+  readonly liveX: number | null;
 }
 
 /** No partition cuts it. */
-function ClientWire({ from, to, level, isDown, hasNewest, isTorn }: ClientWireProps): JSX.Element {
+function ClientWire({ from, to, level, isDown, hasNewest, isTorn, liveX }: ClientWireProps): JSX.Element {
   const [distance, side] = [Math.abs(to.x - from.x), Math.sign(to.x - from.x)];
   const r = Math.min(14, distance / 2, from.y - level, level - to.y);
-  const tear = to.x - side * Math.min(64, distance / 2);
+  const tear = isTorn ? placeTear({ from, to, level }, liveX) : null;
   return (
     <>
       <path
@@ -108,16 +115,11 @@ function ClientWire({ from, to, level, isDown, hasNewest, isTorn }: ClientWirePr
         strokeWidth="1.6"
         strokeDasharray={isDown ? '4 5' : undefined}
       />
-      {isTorn && distance > 60 && (
-        <>
-          <path d={`M${tear - 11} ${level}h22`} stroke="var(--paper)" strokeWidth="4" />
-          <path
-            d={`M${tear - 9} ${level - 6}l-4 12m26-12l-4 12`}
-            stroke="var(--bad)"
-            strokeWidth="2.6"
-            strokeLinecap="round"
-          />
-        </>
+      {tear !== null && (
+        <g transform={`${translateTo(tear)} rotate(${tear.isUpright ? 90 : 0})`}>
+          <path d="M-11 0h22" stroke="var(--paper)" strokeWidth="4" />
+          <path d="M-9 -6l-4 12m26-12l-4 12" stroke="var(--bad)" strokeWidth="2.6" strokeLinecap="round" />
+        </g>
       )}
     </>
   );
