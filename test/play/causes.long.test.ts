@@ -119,6 +119,8 @@ it.each(cases)('with %s and %s, the cause of %s fits on every screen', (setup, c
       const where = `${language} ${screen}`;
       expect(outline, where).toMatchObject({ x: card.x, y: row.top, width: card.width });
       expect(line.pieces.length, where).toBeGreaterThan(0);
+      // Only a value that the user has typed can be too long.
+      if (!commands.includes(longValue)) expect(JSON.stringify(line.pieces), where).not.toContain('…');
       for (const rising of [
         [0, x, x + line.width, x + room, measures.width],
         [row.top, plate?.y ?? row.top],

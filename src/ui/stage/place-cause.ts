@@ -72,8 +72,10 @@ export function placeCause({ process, lines }: Cause, stage: Stage, words: Trans
   if (box === undefined || place === undefined || face === undefined || isDown(place)) return null;
   const card = { box, row, sizes, place, face };
   const [font, least] = row.smallestFont ? [row.smallestFont, row.smallestFont] : fonts[measures.kind];
+  // A value is cut only if no form has room for all of it.
+  const forms = [...lines, ...lines.map(withShortValues)];
   const fitting = (room: number, share = narrowest): Line | undefined =>
-    lines.flatMap((line) => lineIn(line, room, { font, least, share }, words) ?? [])[0];
+    forms.flatMap((line) => lineIn(line, room, { font, least, share }, words) ?? [])[0];
   const whole = (lines[0] ?? []).map((part) => (typeof part === 'string' ? part : words(part))).join(' ');
   const spoken = words('story.cause.spoken', { name: nameIn(world, process), cause: whole });
   const { top, bottom } = memoryOf(card);
@@ -90,6 +92,9 @@ export function placeCause({ process, lines }: Cause, stage: Stage, words: Trans
   return { process, spoken, line, outline: { ...outline, height: y + height - top }, plate: { x, y, width, height } };
 }
 
+const withShortValues = (parts: CauseLine): CauseLine =>
+  parts.map((part) => (typeof part === 'string' ? cutTo(part, longest.value, 1) : part));
+
 function lineIn(
   parts: CauseLine,
   room: number,
@@ -97,9 +102,7 @@ function lineIn(
   words: Translate,
 ): Line | null {
   const sentences = parts.map((part) =>
-    typeof part === 'string'
-      ? { id: 'story.plain', values: { text: cutTo(part, longest.value, 1) } }
-      : { ...part, isLight: true },
+    typeof part === 'string' ? { id: 'story.plain', values: { text: part } } : { ...part, isLight: true },
   );
   const sizes = { font, mark: 0, isBold: true, gap: 0.24, smallestFont: least * share, condensedBelow: least };
   return firstFitting([sentences], null, room, sizes, words);
