@@ -7,6 +7,7 @@ import { usePlayer } from '../../state/player/use-player';
 import { useIsOver, useStoryMeasures } from '../layout/use-story';
 import { useAsked } from './asking';
 import { useOnwardWidth } from './onward';
+import { useWholeLines } from './use-whole-lines';
 import './run-end.css';
 
 /** Whether the run rests at its end. */
@@ -47,6 +48,7 @@ export function RunEnd({ summary, children }: PropsWithChildren<{ readonly summa
     observer.observe(room, { childList: true, characterData: true, subtree: true });
     return () => observer.disconnect();
   }, [width, kind, sky.top]);
+  useWholeLines(box);
   return (
     <div ref={box} className="story-end" data-testid="over">
       <div>

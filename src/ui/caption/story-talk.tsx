@@ -1,4 +1,4 @@
-import { type ComponentType, type JSX, useEffect, useMemo, useState } from 'react';
+import { type ComponentType, type JSX, useEffect, useMemo, useRef, useState } from 'react';
 import type { Question } from '../../engine/contract/describe';
 import type { Tally, Term } from '../../engine/contract/story';
 import { useWords } from '../../engine/i18n/use-words';
@@ -28,6 +28,7 @@ import { RunEnd, useIsAtRest, useSummary } from './run-end';
 import { Says } from './says';
 import { SpokenClaim } from './spoken-claim';
 import { useTerms, useTermUses } from './use-terms';
+import { useWholeLines } from './use-whole-lines';
 import './story-talk.css';
 import './corner.css';
 import './handheld-talk.css';
@@ -76,10 +77,13 @@ function SceneTalk({
   // biome-ignore lint/correctness/useExhaustiveDependencies: another run has other terms
   useEffect(() => () => show(null), [runId]);
   const hasUndo = useHasUndo() && history === 'headline' && asked === null;
+  const box = useRef<HTMLDivElement>(null);
+  useWholeLines(box, kind === 'phone');
   const told = <Told headline={headline} tally={tally} more={more} terms={terms} />;
   return (
     <HelpContext value={useMemo(() => ({ help, show }), [help])}>
       <div
+        ref={box}
         className={`story-talk${asked === null && headline.claim.tone === 'broken' ? ' is-broken' : ''}`}
         data-brief={(kind === 'phone' && handheld === null && boxes.quorum.height === 0) || undefined}
         data-undo={hasUndo || undefined}
