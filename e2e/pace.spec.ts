@@ -1,4 +1,4 @@
-import { claim, openPage, pick, pressInHeader, server, stage, toEnd } from './ensemble-page';
+import { claim, openPage, pick, pressInHeader, server, stage, stepNumber, toEnd } from './ensemble-page';
 import { leastSideways, tapInSight, upright } from './phones';
 import { expect, type Page, test } from './test';
 
@@ -38,6 +38,25 @@ test('Play shows key sentences, until the user pauses or wants every step explai
   await expect(reason).not.toBeEmpty();
   await expect(speed).toHaveValue('explain');
   await expect(speed).toBeInViewport({ ratio: 1 });
+});
+
+test('a new cluster waits behind its menu', async ({ page }) => {
+  await page.clock.install();
+  await openPage(page, { moves: true });
+  await pressInHeader(page, 'protocol-raft');
+  await expect(stage(page)).toContainText('term');
+  await page.getByTestId('open-cluster').click();
+  await page.locator('[data-count="3"]').click();
+  await expect(stage(page).locator('[data-process]')).toHaveCount(3);
+  const step = await stepNumber(page);
+  await page.clock.runFor(2000);
+  expect(await stepNumber(page)).toBe(step);
+  await expect(page.getByTestId('menu').locator('.is-column > [aria-pressed=true]')).not.toHaveCSS(
+    'padding-left',
+    '0px',
+  );
+  await page.keyboard.press('Escape');
+  await expect.poll(() => stepNumber(page)).toBeGreaterThan(step);
 });
 
 test.describe('in the narrowest line of a phone', () => {

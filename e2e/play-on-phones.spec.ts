@@ -1,4 +1,4 @@
-import { claim, openPage, server, showView, stage, toEnd } from './ensemble-page';
+import { claim, openPage, pressInHeader, server, showView, stage, toEnd } from './ensemble-page';
 import { leastSideways, leastUpright, sideways, tablet, tapInSight, upright } from './phones';
 import { expect, type Page, test } from './test';
 
@@ -104,6 +104,38 @@ for (const [name, phone] of Object.entries({ upright, sideways }))
       await expect(server(page, 'S5')).toHaveAttribute('data-life', 'up');
     });
   });
+
+/** The texts above the cards that have a line whose top shows, and whose foot does not. */
+const halfLinesOn = (page: Page): Promise<string[]> =>
+  page.locator('.story-summary, .story-reason, .story-talk .story-next').evaluateAll((texts) =>
+    texts.flatMap((text) => {
+      const range = document.createRange();
+      range.selectNodeContents(text);
+      const isCut = [...range.getClientRects()].some(({ left, top, height }) => {
+        const showsAt = (share: number) => document.elementsFromPoint(left + 2, top + share * height).includes(text);
+        return showsAt(0.3) && !showsAt(0.75);
+      });
+      return isCut ? [text.textContent] : [];
+    }),
+  );
+
+test.describe('a phone with an open view', () => {
+  test.use({ ...upright, viewport: { width: 390, height: 664 } });
+
+  test('shows a line of a summary or a link whole, or not at all', async ({ page }) => {
+    await openPage(page);
+    await pressInHeader(page, 'protocol-two-phase-commit');
+    await expect(server(page, 'C')).toBeVisible();
+    await toEnd(page);
+    await showView(page, 'time');
+    await expect(page.getByTestId('over')).toBeVisible();
+    await expect.poll(() => halfLinesOn(page)).toEqual([]);
+    await tapInSight(page.getByTestId('act-kill'));
+    await toEnd(page);
+    await expect(page.getByTestId('next-question')).toBeAttached();
+    await expect.poll(() => halfLinesOn(page)).toEqual([]);
+  });
+});
 
 test.describe('a low phone', () => {
   test.use(leastUpright);

@@ -18,8 +18,9 @@ export function useWholeLines(box: RefObject<HTMLElement | null>, isOn = true): 
     const trim = (): void => {
       const { bottom } = room.getBoundingClientRect();
       const clips = getComputedStyle(room).overflowY !== 'visible';
-      const cut = clips ? bottom - edgeBetweenLines(linesIn(room), bottom) : 0;
-      room.style.clipPath = cut > 0 ? `inset(0 0 ${cut}px)` : '';
+      const edge = clips ? edgeBetweenLines(linesIn(room), bottom) : bottom;
+      // A part of a pixel would still show the tops of Chinese characters.
+      room.style.clipPath = edge < bottom ? `inset(0 0 ${bottom - Math.floor(edge)}px)` : '';
     };
     const [resizes, changes] = [new ResizeObserver(trim), new MutationObserver(trim)];
     room.dataset.wholeLines = '';
