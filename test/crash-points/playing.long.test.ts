@@ -223,6 +223,9 @@ describe('Kill', () => {
     get().toEnd();
     pressButton(get(), 'write');
     get().toEnd();
+    expect(effectOf(get(), 'kill')).toBe('noLeader');
+    pressButton(get(), 'restore');
+    get().toEnd();
     expect(buttonsOf(get())[0].name.values.name).toBe((await crashSheetOf(get())).victim);
   });
 

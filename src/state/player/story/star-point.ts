@@ -22,12 +22,10 @@ export function starPoint(state: PlayerState): ReachedPoint | null {
   const reached = finish(cached(owner, `star ${isOpening}`, reach(origin, point, isOpening)));
   // After a point, Kill replays the same request as the panel.
   const kept = reached?.start.isReplay ? keptStart(state) : null;
-  const again = kept && finish(cached(kept, 'star', reachFrom({ ...kept, isReplay: true }, point)));
+  const star = (kept && finish(cached(kept, 'star', reachFrom({ ...kept, isReplay: true }, point)))) ?? reached;
+  if (star === null || isOpening) return star;
   // A replay begins in the past, but the button must not name a process whose card is dead.
-  const world = worldAtPlayhead(state.life ?? state);
-  return (
-    [again, reached].find((each) => each && (isOpening || isRunning(processOf(world, each.struck.victim)))) ?? null
-  );
+  return isRunning(processOf(worldAtPlayhead(state.life ?? state), star.struck.victim)) ? star : null;
 }
 
 function isSettled(state: PlayerState): boolean {
