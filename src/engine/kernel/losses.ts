@@ -25,3 +25,18 @@ export function diskWithout<P extends ProtocolTypes>(
   for (let i = 0; loss !== undefined && i < count; i++) rest = loss.without(rest);
   return rest;
 }
+
+/** How many times over the act takes its value from this disk. A log can be shorter than the act asks for, so it can be 0. */
+export function forgottenCount<P extends ProtocolTypes>(
+  protocol: Pick<Protocol<P>, 'losses'>,
+  stable: P['stable'],
+  { what, count: most = 1 }: Pick<Forget, 'what' | 'count'>,
+): number {
+  let rest = stable;
+  for (let count = 0; count < most; count++) {
+    const next = diskWithout(protocol, rest, { what });
+    if (next === rest) return count;
+    rest = next;
+  }
+  return most;
+}

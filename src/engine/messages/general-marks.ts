@@ -1,6 +1,7 @@
 import type { Portrait } from '../contract/describe';
 import type { Act } from '../kernel/act';
 import type { ProcessId } from '../kernel/ids';
+import { forgottenCount } from '../kernel/losses';
 import type { Facts, ProtocolTypes } from '../kernel/protocol';
 import type { Step, Trace } from '../kernel/trace';
 import { at } from '../kernel/vector';
@@ -40,15 +41,21 @@ export function marksOfAct(
       return verdict === 'lost' ? [asked, markOf(act.process, 'error', 'exchange.noAnswer')] : [asked];
     }
     case 'start': {
+      const names = act.voters?.map((id) => nameIn(trace, id));
+      if (names) return [{ ...markOf(act.process, 'fault', 'exchange.forced', { names }), life: 'up' }];
       const isFirst = processOf(worlds(index - 1), act.process)?.incarnation === 0;
       return [{ ...markOf(act.process, 'repair', isFirst ? 'exchange.start' : 'exchange.restart'), life: 'up' }];
     }
     case 'resume':
       return [{ ...markOf(act.process, 'repair', 'exchange.resume'), life: 'up' }];
+    case 'forget': {
+      const count = forgottenCount(trace.protocol, processOf(worlds(index - 1), act.process)?.disk.stable, act);
+      const values = { what: count === 0 ? 'nothing' : act.what, count };
+      return [{ ...markOf(act.process, 'fault', 'exchange.forget', values), life: 'down' }];
+    }
     case 'crash':
     case 'die':
     case 'wipe':
-    case 'forget':
     case 'pause':
       return [
         { ...markOf(act.process, 'fault', `exchange.${act.type}`), life: act.type === 'pause' ? 'paused' : 'down' },

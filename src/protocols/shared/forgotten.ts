@@ -1,6 +1,6 @@
 import type { Claim, Past } from '../../engine/contract/story';
 import type { ProcessId, StepIndex } from '../../engine/kernel/ids';
-import { diskWithout } from '../../engine/kernel/losses';
+import { diskWithout, forgottenCount } from '../../engine/kernel/losses';
 import { oncePer } from '../../engine/kernel/once-per';
 import type { ProtocolTypes } from '../../engine/kernel/protocol';
 import { worldAt } from '../../engine/kernel/run';
@@ -40,13 +40,8 @@ function forgottenBy<P extends ProtocolTypes>(past: Past<P>, done: Done<Protocol
   if (byAct.has(done)) return byAct.get(done) as Forgotten<P> | null;
   const { process, what } = act;
   const before = processOf(worldAt(past, step - 1), process)?.disk.stable;
-  let [after, count] = [before, 0];
-  // A log can be shorter than the act asks for.
-  for (; count < (act.count ?? 1); count++) {
-    const next = diskWithout(past.protocol, after, { what });
-    if (next === after) break;
-    after = next;
-  }
+  const count = forgottenCount(past.protocol, before, act);
+  const after = diskWithout(past.protocol, before, { what, count });
   const found = count === 0 ? null : { step, process, name: nameIn(past, process), what, count, before, after };
   byAct.set(done, found);
   return found;
