@@ -74,7 +74,11 @@ const table: Readonly<Record<string, readonly string[]>> = {
   'engine/runs/run-to-rest': engine('kernel story'),
   'engine/runs/resized-cluster': engine('kernel scenario i18n/languages'),
   'engine/narration': engine('kernel i18n story runs'),
-  'engine/trace-formats': [...engine('kernel text i18n/translator story messages runs narration'), 'yaml', 'valibot'],
+  'engine/trace-formats': [
+    ...engine('kernel text i18n/translator i18n/languages story messages runs narration'),
+    'yaml',
+    'valibot',
+  ],
   'engine/checker': ['engine/kernel'],
   'engine/findings': [...belowPlayer, 'engine/checker'],
   'engine/exam': engine('kernel scenario runs checker findings'),

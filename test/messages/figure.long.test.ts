@@ -106,7 +106,7 @@ describe('a figure of Messages', () => {
     }
   });
 
-  test('leaves no piece of a few rows on a page, and shrinks only to save a sheet', async () => {
+  test('leaves no piece of a few rows on a page, keeps whole what fits on one, and shrinks only for that or to save a sheet', async () => {
     const { figure } = await pictureOf(crashed);
     const sizeOf = (page, side) => Number(new RegExp(` ${side}="(.*?)"`).exec(page)[1]);
     for (let firstHeight = 0; firstHeight <= 700; firstHeight += 20) {
@@ -116,9 +116,16 @@ describe('a figure of Messages', () => {
     }
     const [whole] = figurePages(figure, { firstHeight: 5000, height: 5000 });
     const [width, height] = [sizeOf(whole, 'width'), sizeOf(whole, 'height')];
-    const widthsWith = (heightAfter) =>
-      figurePages(figure, { firstHeight: height, height, heightAfter }).map((page) => sizeOf(page, 'width') / width);
-    expect([0, 0.03, 0.5].map((share) => widthsWith(share * height))).toEqual([[1], [expect.closeTo(0.96)], [1]]);
+    const widthsWith = (first, other) =>
+      figurePages(figure, { firstHeight: first * height, height: other * height }).map(
+        (page) => sizeOf(page, 'width') / width,
+      );
+    expect(widthsWith(1.01, 1.01)).toEqual([1]);
+    expect(widthsWith(0.97, 1.01)).toEqual([expect.closeTo(0.96)]);
+    // It would fit on two sheets in two pieces as well.
+    expect(widthsWith(0.6, 1.01)).toEqual([1]);
+    expect(widthsWith(0.6, 0.93)).toEqual([expect.closeTo(0.92)]);
+    expect(widthsWith(0.6, 0.8)).toEqual([1, 1]);
   });
 });
 

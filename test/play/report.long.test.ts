@@ -7,6 +7,7 @@ import { summaryOf } from '../../src/engine/trace-formats/report/summary';
 import { wholeRun } from '../../src/engine/trace-formats/step-range';
 import { reportText } from '../../src/features/share/ui/export/report-fixture';
 import { pressButton } from '../../src/state/player/acts/buttons';
+import { headlineScene } from '../../src/state/player/story/played-run';
 import { changeLaneChoice } from '../../src/ui/views/messages/lane-choice';
 import { answerTo } from '../command-line';
 import { clusterOf } from './cluster';
@@ -24,24 +25,23 @@ function played(setup, presses, script = '') {
 }
 
 it.each([
-  ['servers: 5', 'kill wait write wait restore wait', 'S5 dies. S5 restarts. S4 leads epoch 2.'],
-  ['servers: 5', 'kill wait kill wait', '# ZooKeeper, five servers: the leader crashes, then the leader crashes'],
-  ['servers: 5', 'split wait', 'S1 S2 S3 / S4 S5. S3 leads epoch 2.'],
-  ['servers: 5', 'write wait', 'create /a. Write 1.1 is committed. A crash cannot undo it.'],
-  ['servers: 3; clients: {A: {}, B: {}}', 'kill wait', 'S3 dies. S2 leads.'],
-  ['protocol: raft', 'kill wait', 'S5 dies. S2 leads term 2.'],
-  ['protocol: multi-paxos', 'write kill wait', 'S1 dies. S2 leads. “propose v1” got no answer, but it took effect.'],
-  ['protocol: two-phase-commit', 'write kill wait', 'all three participants are blocked.'],
-  [
-    'protocol: two-phase-commit',
-    'write kill wait restore wait',
-    'C dies. C restarts. “transfer 10” got no answer, and it was aborted.',
-  ],
-  ['protocol: saga', 'write kill wait', 'Order 1 waits for O.'],
-  ['protocol: saga', 'write kill wait restore wait', 'O restarts. “buy one item” got no answer, and was compensated.'],
-])('the title names the faults, and the outcome of a single one: %s, %s', async (setup, presses, end) => {
-  const [title] = (await reportText(played(setup, presses))).split('\n');
-  expect(title.slice(-end.length)).toBe(end);
+  ['servers: 5', 'kill wait write wait restore wait', 'S5 dies. S5 restarts.'],
+  ['servers: 5', 'kill wait kill wait', '# ZooKeeper, five servers: the leader crashes, then the leader crashes.'],
+  ['servers: 5', 'split wait', 'S1 S2 S3 / S4 S5.'],
+  ['servers: 5', 'write wait', 'create /a.'],
+  ['servers: 3; clients: {A: {}, B: {}}', 'kill wait', 'S3 dies.'],
+  ['protocol: raft', 'kill wait', 'S5 dies.'],
+  ['protocol: multi-paxos', 'write kill wait', 'S1 dies.'],
+  ['protocol: two-phase-commit', 'write kill wait', 'C dies.'],
+  ['protocol: two-phase-commit', 'write kill wait restore wait', 'C dies. C restarts.'],
+  ['protocol: saga', 'write kill wait', 'O dies.'],
+  ['protocol: saga', 'write kill wait restore wait', 'O dies. O restarts.'],
+])('the title and the conclusion have the last headline of the page: %s, %s', async (setup, presses, done) => {
+  const player = played(setup, presses);
+  const report = await reportText(player);
+  const headline = createTranslator('en')(headlineScene(player.getState()).claim.says);
+  expect(report.split('\n')[0].slice(-`${done} ${headline}`.length)).toBe(`${done} ${headline}`);
+  expect(report).toContain(`## Conclusion\n\n**${headline}**`);
 });
 
 it('begins at the first act of the user, and tells all repairs at once', async () => {
@@ -90,7 +90,8 @@ it('shows the outcome of each fault in the summary, before any of the next repai
   const [, first, write, second, repair] = (await reportText(player, 'markdown', { steps: false })).split('\n**');
   expect(first).toMatch(/\| S4 \| LEADING \| epoch 2 \|\n\| S5 \| dead/);
   expect(second).toMatch(/\| S3 \| LEADING \| epoch 3 .*\n\| S4 \| dead.*\n\| S5 \| dead/);
-  expect(write + repair).not.toContain('|');
+  expect(write).not.toContain('|');
+  expect(repair).not.toContain('dead');
 });
 
 it('shows one outcome for faults of the same moment', async () => {
@@ -145,7 +146,7 @@ it('has the same rows in HTML and Markdown, and the values of the user stay text
   player.getState().command('S1 create /<i>& "</svg><script>"');
   player.getState().toEnd();
   const [html, markdown] = [await reportText(player, 'html'), await reportText(player)];
-  expect(html).toMatch(/<h1>[^<]*&lt;i&gt;&amp;.*<ul>.*<figure><svg.*<h2>Invariants.*<pre>.*&lt;script&gt;/s);
+  expect(html).toMatch(/<h1>[^<]*&lt;i&gt;&amp;.*<ul>.*<h2>Invariants.*<figure><svg.*<pre>.*&lt;script&gt;/s);
   expect(html).not.toMatch(/<i>|<script|\ssrc=|<link|url\(/);
   expect(html.match(/<tr>/g)).toHaveLength(markdown.match(/^\| (?!---)/gm).length);
   expect(html.match(/<table/g)).toHaveLength(html.match(/<\/table>/g).length);

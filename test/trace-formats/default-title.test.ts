@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { createTranslator } from '../../src/engine/i18n/translator';
+import { last } from '../../src/engine/kernel/vector';
+import { conclusionOf } from '../../src/engine/narration/conclusion';
 import { tell } from '../../src/engine/story/telling';
 import { defaultTitle } from '../../src/engine/trace-formats/report/default-title';
 import { sentencesText, summaryOf } from '../../src/engine/trace-formats/report/summary';
@@ -12,7 +14,7 @@ function reported(setup: string, commands: string, language: 'en' | 'zh-CN' = 'e
 
 function titleOf(...play: Parameters<typeof reported>): string {
   const { run, range } = reported(...play);
-  return sentencesText(defaultTitle(run, range), run.words);
+  return sentencesText(defaultTitle(run, range, play[2] ?? 'en'), run.words);
 }
 
 const twoPhase = 'protocol: two-phase-commit';
@@ -21,52 +23,111 @@ const heldBack = (to: string): string => `delay AppendEntries S1 -> ${to} by 100
 
 describe('the default title of a report', () => {
   it.each([
-    ['servers: 3', 'S3 create /a; run settled', /^A client asks S3: create \/a\. Write 1\.1 is committed\./],
-    ['servers: 3', 'S3 create /a; run settled; crash S3; run settled', /^S3 dies\. S2 leads epoch 2\.$/],
-    ['servers: 3', 'isolate S3; run 20s; heal; run settled', /^The network splits.* heals\. S2 leads epoch 2\.$/],
-    [
-      'servers: 3; clients: 1',
-      'C1 create /a x; run 14ms; die S3; run 20s',
-      /S2 leads\. “create \/a” got no answer, but it took effect\.$/,
-    ],
-    ['servers: 3; clients: 1', 'crash C1; run 40s', /^C1 dies\. The session of C1/],
-    [
-      raft,
-      `S1 set x 1; ${heldBack('S2')}; ${heldBack('S3')}; run 4ms; die S1; run settled`,
-      /^S1 loses power\. S. leads term 2\. “set x 1”/,
-    ],
-    [
-      twoPhase,
-      'C transfer 10; run 12ms; crash C; run 200ms; start C; run settled; C transfer 10; run settled',
-      /^C dies\. C restarts\. The earlier “transfer 10” got no answer, and it was aborted\.$/,
-    ],
-    [
-      'protocol: saga',
-      'O order 1; crash O; run settled',
-      /^O dies\. “buy one item” got no answer, and it was dropped\.$/,
-    ],
+    ['servers: 3', 'S3 create /a; run settled', 'A client asks S3: create /a.'],
+    ['servers: 3', 'S3 create /a; run settled; crash S3; run settled', 'S3 dies.'],
+    ['servers: 3', 'isolate S3; run 20s; heal; run settled', 'The network splits: S1 S2 / S3. The network heals.'],
+    ['servers: 3; clients: 1', 'C1 create /a x; run 14ms; die S3; run 20s', 'S3 loses power.'],
+    ['servers: 3; clients: 1', 'crash C1; run 40s', 'C1 dies.'],
+    [raft, `S1 set x 1; ${heldBack('S2')}; ${heldBack('S3')}; run 4ms; die S1; run settled`, 'S1 loses power.'],
+    [twoPhase, 'C transfer 10; run 12ms; crash C; run 200ms; start C; run settled', 'C dies. C restarts.'],
+    [twoPhase, 'crash P1; C transfer 10; run settled', 'P1 dies. Request to C: “transfer 10”.'],
+    ['protocol: saga', 'O order 1; crash O; run settled', 'O dies.'],
     [
       'protocol: three-phase-commit',
       'C transfer 10; run until C sends PreCommit; crash C; run settled; crash P1',
-      /^“Agreement \(AC1\)” is broken in step \d+\./,
+      'Three-phase commit, three participants: the coordinator crashes, then P1 crashes.',
     ],
     [
       'servers: 5',
       'crash leader; run settled; partition S1 / S2 S3 S4; run 1s',
-      /^ZooKeeper, five servers: the leader crashes, then the network splits$/,
+      'ZooKeeper, five servers: the leader crashes, then the network splits.',
+    ],
+  ])('with %s after %s is “%s” and the headline of the conclusion', (setup, commands, done) => {
+    const { trace, entry, words } = reported(setup, commands).run;
+    expect(titleOf(setup, commands)).toBe(`${done} ${words(conclusionOf(trace, entry, 'en').says)}`);
+  });
+
+  it('has the headline at the end of its range', () => {
+    const { run, range } = reported('servers: 5', 'crash leader; run settled; crash leader; run settled');
+    const to = last(run.trace.interventions).step - 1;
+    expect(sentencesText(defaultTitle(run, { ...range, to }, 'en'), run.words)).toBe('S5 dies. S4 leads epoch 2.');
+  });
+
+  it('has neither the headline nor a later request if the run would have ended so without the fault', () => {
+    expect(titleOf(raft, 'crash S2; run settled; S1 set x 1; run settled')).toBe('S2 dies.');
+  });
+
+  const forced = (...names) =>
+    [
+      ...names.map((name) => `crash ${name}`),
+      ...names.map((name) => `start ${name} with voters ${names.join(' ')}`),
+    ].join('; ');
+
+  it.each([
+    [
+      raft,
+      `crash S2; crash S3; ${forced('S1')}; run 1s`,
+      'Raft, three servers: S2 crashes, then S3 crashes, then S1 gets a forced list of voters',
+    ],
+    [
+      'protocol: raft',
+      `crash S1; crash S2; crash S3; ${forced('S4', 'S5')}; run 1s`,
+      'Raft, five servers: S1, S2, S3 crash, then S4, S5 get a forced list of voters',
+    ],
+    [
+      'servers: 3',
+      `pause S1; crash S1; die S2; run 1ms; ${forced('S3')}`,
+      'ZooKeeper, three servers: S1 freezes, then S1 crashes, then S3 gets a forced list of voters, and one more fault',
+    ],
+    [raft, `${forced('S2')}; run 1s`, 'A list of voters is forced on S2.'],
+    [raft, 'S1 remove S2; crash S2; run settled', 'S2 is removed.'],
+    [raft, 'S1 remove S1; run 50ms; crash S1; run settled', 'S1 is removed. S'],
+    [
+      raft,
+      'S1 remove S2; crash S2; run settled; crash S1; run 1s',
+      'Raft, three servers: S2 is removed, then the leader crashes',
+    ],
+    [raft, 'crash S2; S1 remove S2; run settled', 'Raft, three servers: S2 crashes, then S2 is removed'],
+    [
+      'protocol: raft; servers: 2; spares: 1; later: {S3: S1}',
+      `crash S2; run 1s; ${forced('S1')}; run 1s; start S3; S1 add S3; run 1s`,
+      'Raft, two servers: S2 crashes, then S1 gets a forced list of voters',
+    ],
+    [
+      twoPhase,
+      'forget C record; start C; crash P3; run 1s',
+      'Two-phase commit, three participants: the coordinator stops with nothing to forget, then P3 crashes',
     ],
     [
       twoPhase,
       'crash C; pause P1; die P2; crash P3',
-      /^Two-phase commit, three participants: the coordinator crashes, then P1 freezes, then P2 loses power, and one more fault$/,
+      'Two-phase commit, three participants: the coordinator crashes, then P1 freezes, then P2 loses power, and one more fault',
     ],
-  ])('with %s after %s is %s', (setup, commands, expected) => {
-    expect(titleOf(setup, commands)).toMatch(expected);
+    [twoPhase, 'forget C record; run 1s', 'C stops, but has nothing to forget.'],
+    [raft, 'forget S2 vote; start S2; run 1s', 'S2 restarts without its vote.'],
+    [
+      raft,
+      'forget S2 vote; start S2; run 1s; forget S3 entries 5',
+      'Raft, three servers: S2 forgets its vote, then S3 forgets its last entry',
+    ],
+  ])('names what the user did, with %s after %s', (setup, commands, start) => {
+    expect(titleOf(setup, commands).slice(0, start.length)).toBe(start);
+    expect(
+      titleOf(setup, commands, 'zh-CN')
+        .split('。')[0]
+        .replace(/Raft|ZooKeeper|Leader/g, ''),
+    ).not.toMatch(/[a-z{}]/);
+  });
+
+  it('counts the servers that were members at the first fault of the range', () => {
+    const { run, range } = reported('protocol: raft; servers: 4', 'leader remove S2; run settled; pause S3; pause S4');
+    const [list] = defaultTitle(run, { ...range, from: range.to - 1 }, 'en');
+    expect(run.words(list)).toMatch(/^Raft, three servers: /);
   });
 
   it('lists the faults in Chinese too', () => {
-    expect(titleOf('servers: 5', 'crash leader; run settled; isolate S1', 'zh-CN')).toBe(
-      'ZooKeeper，5 台服务器：Leader 宕机 → 网络分区',
+    expect(titleOf('servers: 5', 'crash leader; run settled; isolate S1', 'zh-CN')).toMatch(
+      /^ZooKeeper，5 台服务器：Leader 宕机 → 网络分区/,
     );
   });
 });

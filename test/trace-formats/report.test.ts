@@ -6,6 +6,9 @@ import { math } from 'micromark-extension-math';
 import { describe, expect, it } from 'vitest';
 import { entries } from '../../src/cli/entries';
 import { createTranslator } from '../../src/engine/i18n/translator';
+import { rewind } from '../../src/engine/kernel/run';
+import { last } from '../../src/engine/kernel/vector';
+import { conclusionOf } from '../../src/engine/narration/conclusion';
 import { perform } from '../../src/engine/scenario/play';
 import { fingerprint } from '../../src/engine/sharing/fingerprint';
 import { escaped } from '../../src/engine/trace-formats/report/markdown';
@@ -58,11 +61,17 @@ describe('a report', () => {
   it('begins with the protocol and each prepared log, and ends each chapter with all states', async () => {
     const [start, ...chapters] = (await written(figure7, 'markdown')).split('\n## ');
     expect(start).toMatch(/^# Raft: A run\n\nSeven servers\./);
-    expect(start?.match(/^\| S\d /gm)).toHaveLength(7);
+    expect(start?.split('| after')[0].match(/^\| S\d /gm)).toHaveLength(7);
     expect(start).toContain('| S7 | term 7 | 1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3 |');
-    expect(chapters.map((text) => text.split('\n')[0])).toEqual(['Election', 'S1 leads', 'Invariants', 'Scenario']);
-    expect(chapters[0]).toMatch(/\| S1 \| candidate.* \| 1, 1, 1, 4, 4, 5, 5, 6, 6, 6 \|/);
-    expect(chapters[1]).toMatch(/\| S2, S3, S6, S7 \| follower.* \| \*\*1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 8\*\* \|/);
+    expect(chapters.map((text) => text.split('\n')[0])).toEqual([
+      'Conclusion',
+      'Invariants',
+      'Election',
+      'S1 leads',
+      'Scenario',
+    ]);
+    expect(chapters[2]).toMatch(/\| S1 \| candidate.* \| 1, 1, 1, 4, 4, 5, 5, 6, 6, 6 \|/);
+    expect(chapters[3]).toMatch(/\| S2, S3, S6, S7 \| follower.* \| \*\*1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 8\*\* \|/);
   });
 
   it.each([
@@ -98,7 +107,7 @@ describe('a report', () => {
       'zookeeper',
       'S5 create /a; crash S5; run settled; S4 create /a; run settled; crash all; run 1ms',
     );
-    expect(report.split('\n## ').at(-3).match(/^- .*/gm)).toEqual([
+    expect(report.split('\n## ')[2].match(/^- .*/gm)).toEqual([
       expect.stringMatching(/Request 1, “create \/a”, to S5 in step \d+\. Client: no answer\. In fact: took effect\.$/),
       expect.stringMatching(/Request 2, .* Client: refused \(NODEEXISTS\)\. In fact: dropped\.$/),
       expect.stringMatching(/Steps \d+ to \d+: 2\d0 ms\.$/),
@@ -158,7 +167,7 @@ describe('a report', () => {
     const report = await shipped('cell-c3a', '--steps', '23..25', '--every-step');
     expect(report).toMatch(/Steps 23 to 25 of 48\.\n\n\| before step 23 .*\n.*\n\| C \| dead \| commit \|/);
     expect(stepRowsOf(report).map(([step]) => step)).toEqual(['23', '24', '25']);
-    expect(report.match(/^## .*/gm)).toEqual(['## C dies', '## Invariants', '## Scenario']);
+    expect(report.match(/^## .*/gm)).toEqual(['## Conclusion', '## Invariants', '## C dies', '## Scenario']);
   });
 
   it.each(Object.entries({ figure7, duelByHand, electionByHand }))(
@@ -171,7 +180,7 @@ describe('a report', () => {
 
   it('has all repairs of Restore all in one chapter', async () => {
     const report = await played('two-phase-commit', 'isolate P3; crash C; run 1ms; heal; start C');
-    const rows = stepRowsOf(report.split('\n## ').at(-3));
+    const rows = stepRowsOf(report.split('\n## ').at(-2));
     expect(rows.map((row) => row[3])).toEqual(['The network heals.', 'C restarts.']);
   });
 
@@ -220,6 +229,75 @@ describe('a report', () => {
       'text',
       'code',
     ]);
+  });
+});
+
+describe('the summary of a report', () => {
+  const summaryOf = (report) => report.split('\n## ')[0];
+  const lastStepOf = (report) => report.match(/^\| after step \d+/gm).at(-1);
+
+  it('ends with the final state, also after a repair', async () => {
+    const report = await played('two-phase-commit', 'C transfer 1; run 9ms; crash P3; run 1s; start P3; run settled');
+    expect(lastStepOf(summaryOf(report))).toBe(lastStepOf(report));
+    expect(summaryOf(report).split('P3 is back')[1]).toMatch(/\| after step.*P3 \| (committed|aborted)/s);
+  });
+
+  it('has the state in which an invariant breaks, although the run goes on', async () => {
+    const scenario = `---\nprotocol: raft\nservers: 2\nstart: none\n---
+start S1 with voters S1\nstart S2 with voters S2\nrun 2s\ncrash S2`;
+    const report = await written(scenario, 'markdown');
+    const [, step] = /Election Safety\): broken in step (\d+)/.exec(report);
+    const state = summaryOf(report).split(`| after step ${step} `)[1].split('\n\n')[0];
+    expect(state.match(/lead/g)).toHaveLength(2);
+    expect(summaryOf(report)).toContain(`(Election Safety)” is broken in step ${step}.`);
+    const states = summaryOf(report).match(/^\| after step \d+/gm);
+    expect(states).toEqual([...new Set(states)]);
+  });
+
+  it.each(['en', 'zh-CN'])('is followed by the conclusion at the end of its range, in %s', async (language) => {
+    const scenario =
+      '---\nprotocol: two-phase-commit\n---\nC transfer 1\nrun 11ms\ncrash C\nrun 1s\nstart C\nrun settled';
+    const { entry } = scriptOf(scenario, entries);
+    const [trace, words] = [traceOf(scenario), createTranslator(language)];
+    const texts = [];
+    for (const to of [last(trace.interventions).step - 1, trace.steps.length - 1]) {
+      const report = await written(scenario, 'markdown', { words, language, range: { from: 0, to } });
+      const { says, because } = conclusionOf(rewind(trace, to), entry, language);
+      texts.push(report.split('\n## ')[1]);
+      expect(texts.at(-1)).toBe(`${words('export.report.conclusion')}\n\n**${words(says)}**\n\n- ${words(because)}\n`);
+    }
+    expect(texts[0]).not.toBe(texts[1]);
+  });
+
+  it('counts no server that joins later, and tells a forced list without the stop that it needs', async () => {
+    const setup = 'raft; servers: 2; spares: 1; later: {S3: S1}';
+    const summary = summaryOf(await played(setup, 'crash S2; run 1s; crash S1; start S1 with voters S1; run 1s'));
+    expect(summary).toContain('\nTwo servers');
+    expect(summary.match(/^\*\*S\d \w+/gm)).toEqual(['**S2 dies', '**S1 starts']);
+    expect(summary).not.toContain('S1 dies');
+  });
+});
+
+describe('the diagram of a report', () => {
+  const raft = (commands) => `---; protocol: raft; servers: 3; ---; run settled; ${commands}`.replaceAll('; ', '\n');
+
+  it.each([
+    ['forget S2 vote', 'S2: forgets its vote', 'S2 stops and forgets its vote.'],
+    ['forget S2 entries 5', 'S2: forgets its last entry', 'S2 stops and forgets its last entry.'],
+    ['forget S2 vote; forget S2 vote', 'S2: forgets nothing', 'S2 stops, but has nothing to forget.'],
+    ['crash S2; start S2 with voters S2', 'S2: forced voters: S2', 'S2 starts with a forced list of voters: S2.'],
+  ])('says what “%s” did, as the table of steps does', async (commands, mark, row) => {
+    const html = await written(raft(commands), 'html');
+    expect(html).toContain(mark);
+    expect(html).toContain(`<td>${row}</td>`);
+  });
+
+  it('does not put a new order under the title of the one before', async () => {
+    const scenario = '---\nprotocol: saga\n---\nO order 1\nrun settled\nO order 1\nrun 3ms';
+    const range = { from: last(traceOf(scenario).interventions).step, to: Number.POSITIVE_INFINITY };
+    const html = await written(scenario, 'html', { range });
+    expect(html).toContain('Order begins');
+    expect(html).not.toContain('Completed');
   });
 });
 

@@ -1,5 +1,6 @@
 import type { Annotator } from '../contract/annotator';
 import type { ProtocolEntry } from '../contract/entry';
+import type { LanguageTag } from '../i18n/languages';
 import type { Translate } from '../i18n/translator';
 import type { ProtocolTypes } from '../kernel/protocol';
 import type { LaneChoice } from '../messages/choose-lanes';
@@ -14,7 +15,7 @@ export interface WriteOptions {
   readonly title: string;
   readonly words: Translate;
   /** The tag of their language. */
-  readonly language?: string;
+  readonly language?: LanguageTag;
   readonly range?: StepRange | undefined;
   /** The notes of the scenario, for a story and for the chapters of a report. */
   readonly notes?: readonly SaidNote[];

@@ -22,7 +22,7 @@ function runOf(name, change = (text) => text) {
 }
 
 const titleOf = (run) =>
-  defaultTitle(run, { from: 0, to: run.trace.steps.length - 1 })
+  defaultTitle(run, { from: 0, to: run.trace.steps.length - 1 }, 'en')
     .map((each) => words(each))
     .join(' ');
 
@@ -126,7 +126,7 @@ describe('the story', () => {
 
 describe('a title', () => {
   it('names a server that was moved far away', () => {
-    expect(titleOf(runOf('title-far'))).toMatch(/: C moves far away, then P1 gets a slow disk$/);
+    expect(titleOf(runOf('title-far'))).toMatch(/: C moves far away, then P1 gets a slow disk/);
   });
 
   it('has an outcome only if the fault has changed it', () => {

@@ -9,11 +9,9 @@ import { moved, svgElement, writeShape, writeShapes, writeStrip } from './svg';
 
 /** The heights include the names and the key. */
 export interface PageOptions {
-  /** If only a few rows fit, the diagram begins on the next page. */
+  /** The diagram begins on the next page if only a few rows fit, or if that keeps it in one piece. */
   readonly firstHeight: number;
   readonly height: number;
-  /** Of the text that ends the document after the diagram. Without it, the number of sheets is unknown. */
-  readonly heightAfter?: number | undefined;
   /** The usual size of the drawing. */
   readonly scale?: number;
 }
@@ -22,7 +20,7 @@ const leastRoom = 3 * sizes.rowHeight;
 /** A smaller piece would look like a remnant. */
 const leastPiece = 8 * sizes.rowHeight;
 /** The drawing shrinks this far if that saves a sheet, or keeps it in one piece. */
-const shrinks = [0.98, 0.96, 0.94, 0.92, 0.9, 0.88];
+const shrinks = [1, 0.98, 0.96, 0.94, 0.92, 0.9, 0.88];
 
 /** An SVG element for each page, with the names and a key to its signs. Lanes that do not fit the width shrink it. */
 export function figurePages(figure: Figure, options: PageOptions): readonly string[] | 'tooLong' | 'noMessages' {
@@ -32,36 +30,35 @@ export function figurePages(figure: Figure, options: PageOptions): readonly stri
   if (!rows.some(isEvent)) return 'noMessages';
   const frame = sizes.namesHeight + keyOf(figure, rows).height;
   const fullScale = (options.scale ?? 1) * Math.min(1, width / diagram.width);
-  const pagingAt = (shrink: number): Paging => pagingOf(diagram, frame, { ...options, scale: shrink * fullScale });
-  const usual = pagingAt(1);
-  const smaller = usual.sheets === 1 ? [] : shrinks.map(pagingAt);
-  const shorter = options.heightAfter === undefined ? undefined : smaller.find(({ sheets }) => sheets < usual.sheets);
-  const whole = [usual, ...smaller].find(({ pages, sheets }) => pages.length === 1 && sheets <= usual.sheets);
-  const { pages, scale } = shorter ?? whole ?? usual;
+  const pagings = shrinks.map((shrink) => pagingOf(diagram, frame, { ...options, scale: shrink * fullScale }));
+  const whole = pagings.filter(({ pages }) => pages.length === 1);
+  const { pages, scale } = (whole.length > 0 ? whole : pagings).reduce((best, each) =>
+    each.sheets < best.sheets ? each : best,
+  );
   return pages.map((page) => writePage(figure, page, scale));
 }
 
 interface Paging {
   readonly scale: number;
   readonly pages: readonly Span[];
-  /** From the one on which the diagram could begin to the end of the text after it. */
+  /** From the one on which the diagram could begin to its last. */
   readonly sheets: number;
 }
 
 /** `frame` is the height that the names and the key take of each page. */
 function pagingOf(diagram: Diagram, frame: number, options: PageOptions): Paging {
-  const { scale = 1, heightAfter = 0 } = options;
+  const { scale = 1 } = options;
   const height = Math.max(leastRoom, options.height / scale - frame);
   const firstHeight = options.firstHeight / scale - frame;
   const leastHeight = Math.min(leastPiece, height / 3);
+  const fromTop = pagesOf(diagram, { firstHeight: height, height, leastHeight });
+  if (fromTop.length === 1) return { scale, pages: fromTop, sheets: diagram.height <= firstHeight ? 1 : 2 };
   const atOnce = pagesOf(diagram, { firstHeight, height, leastHeight });
   const first = atOnce[0]?.bottom ?? 0;
-  const beginsAtOnce = first <= firstHeight && first >= Math.min(leastHeight, diagram.height);
-  const pages = beginsAtOnce ? atOnce : pagesOf(diagram, { firstHeight: height, height, leastHeight });
-  const lastRoom = beginsAtOnce && pages.length === 1 ? firstHeight : height;
-  const left = scale * (lastRoom - diagram.height + (pages.at(-1)?.top ?? 0));
-  const sheetsAfter = Math.ceil(Math.max(0, heightAfter - left) / options.height);
-  return { scale, pages, sheets: (beginsAtOnce ? 0 : 1) + pages.length + sheetsAfter };
+  const beginsAtOnce = first <= firstHeight && first >= leastHeight;
+  return beginsAtOnce
+    ? { scale, pages: atOnce, sheets: atOnce.length }
+    : { scale, pages: fromTop, sheets: 1 + fromTop.length };
 }
 
 const keyOf = ({ diagram, t }: Figure, rows: readonly DrawnRow[]): Strip =>

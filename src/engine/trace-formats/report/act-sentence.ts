@@ -1,6 +1,7 @@
 import type { Act } from '../../kernel/act';
 import type { ProcessId, StepIndex } from '../../kernel/ids';
 import { inFlight } from '../../kernel/intervene';
+import { forgottenCount } from '../../kernel/losses';
 import type { Facts, ProtocolTypes } from '../../kernel/protocol';
 import { worldAt } from '../../kernel/run';
 import type { Sentence } from '../../kernel/sentence';
@@ -34,11 +35,14 @@ export function actSentence(
     case 'resume':
     case 'wipe':
       return usual();
-    case 'forget':
-      return usual({ what: act.what, count: act.count ?? 1 });
+    case 'forget': {
+      const count = forgottenCount(trace.protocol, processOf(worldAt(trace, step - 1), act.process)?.disk.stable, act);
+      return count === 0 ? { id: 'story.inVain.act.forget', values: names } : usual({ what: act.what, count });
+    }
     case 'die':
       return usual({ kind: 'last' });
     case 'start':
+      if (act.voters) return { id: 'export.report.forced', values: { ...names, voters: act.voters.map(nameOf) } };
       return usual({ isAgain: Number(processOf(worldAt(trace, step), act.process)?.incarnation) > 1 });
     case 'cut':
       return usual({ count: 1, kind: act.bothWays ? 'both' : 'oneWay' });

@@ -1,4 +1,5 @@
 import { frameInterval, rewind } from '../../kernel/run';
+import { slice } from '../../kernel/vector';
 import { type SaidNote, withNotes } from '../../narration/notes';
 import { withoutHandling } from '../../narration/without-handling';
 import { chaptersOf } from '../../story/chapters';
@@ -19,7 +20,15 @@ export function* chaptersWithin(
   }
   const shown = rewind(trace, to);
   const told = chaptersOf(withoutHandling(withNotes(tell(shown, story), notes)).scenes);
-  return chapterRanges({ chapters: told.length > 0 ? told : [{ title: null, scenes: [] }] }, shown)
-    .filter((chapter) => chapter.to >= from)
-    .map((chapter) => ({ ...chapter, from: Math.max(from, chapter.from) }));
+  const [first, second, ...rest] = chapterRanges(
+    { chapters: told.length > 0 ? told : [{ title: null, scenes: [] }] },
+    shown,
+  ).filter((chapter) => chapter.to >= from);
+  if (first === undefined) return [];
+  if (second === undefined) return [{ ...first, from }];
+  // The acts at the start of a range begin something new. The title of what had ended before them would mislead.
+  const isOver =
+    first.from < from &&
+    [...slice(trace.steps, from, second.from)].every(({ occurrence }) => occurrence.type === 'act');
+  return isOver ? [{ ...second, from }, ...rest] : [{ ...first, from }, second, ...rest];
 }

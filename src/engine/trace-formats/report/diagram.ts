@@ -10,11 +10,16 @@ import { chaptersWithin } from './chapters-within';
 import { paper } from './paper';
 import type { ReportedRun } from './reported-run';
 
-/** Paper shrinks the diagram, so that a whole election fits below its summary. Labels then have about 7 pt. */
+/** Paper shrinks the diagram, so that a whole election and more fit on a page. Labels then have about 7 pt. */
 const scale = 0.78;
 
 /** The pages of the sequence diagram. If it is too long, a request for a range takes its place. */
-export function* diagramOf(run: ReportedRun, options: WriteOptions, firstHeight: number, heightAfter?: number): Blocks {
+export function* diagramOf(
+  run: ReportedRun,
+  options: WriteOptions,
+  firstHeight: number,
+  height = paper.height,
+): Blocks {
   const { trace, entry, words } = run;
   const { annotator, laneChoice = usualChoice, notes = [] } = options;
   const { from, to } = clipped(trace, options.range ?? wholeRun);
@@ -33,7 +38,7 @@ export function* diagramOf(run: ReportedRun, options: WriteOptions, firstHeight:
       chapters,
     }),
   );
-  const pages = figurePages(figure, { firstHeight, height: paper.height, heightAfter, scale });
+  const pages = figurePages(figure, { firstHeight, height, scale });
   if (pages === 'tooLong')
     yield { type: 'warning', text: words('messages.figure.tooLong', { from: from + 1, to: to + 1, most: mostRows }) };
   else if (pages !== 'noMessages') for (const svg of pages) yield { type: 'figure', svg };

@@ -1,31 +1,33 @@
+import type { LanguageTag } from '../../i18n/languages';
 import { extend, intervene, rewind } from '../../kernel/run';
 import type { Sentence } from '../../kernel/sentence';
-import { last, toArray } from '../../kernel/vector';
+import { toArray } from '../../kernel/vector';
+import { conclusionOf } from '../../narration/conclusion';
 import type { AnyTrace } from '../../runs/any-trace';
 import { standingOf } from '../../story/standing';
-import { tell } from '../../story/telling';
 import { isObserved, type ReportedRun } from './reported-run';
 
-/** Whether a run ends with the same sentence if it has only its requests from the step `first` on. False if that is unknown. */
-export function endsAlikeWithout(run: ReportedRun, first: number, outcome: Sentence): boolean {
+/** Whether a run ends with the same sentence without its step `first`, and with only its requests after that. False if that is unknown. */
+export function endsAlikeWithout(run: ReportedRun, first: number, headline: Sentence, language: LanguageTag): boolean {
   const { trace, entry } = run;
   if (isObserved(run) || trace.setup.code !== undefined) return false;
   const fork = withOnlyRequests(trace, first);
   if (fork === null) return false;
-  const ending = standingOf(fork, entry.story) ?? last(tell(fork, entry.story).scenes)?.claim.says;
-  return JSON.stringify(ending) === JSON.stringify(outcome);
+  // Without a fault, a conclusion does not say who leads.
+  const endings = [standingOf(fork, entry.story), conclusionOf(fork, entry, language)?.says];
+  return endings.some((ending) => JSON.stringify(ending) === JSON.stringify(headline));
 }
 
-/** A healthy cluster can have far more steps than one that waits. */
-const mostExtraSteps = 2000;
+/** The page waits for the title, and a healthy cluster can have far more steps than one that is stuck. */
+const mostSteps = 5000;
 
 /** Null if it takes too many steps, or if a request is not possible. */
 function withOnlyRequests(trace: AnyTrace, first: number): AnyTrace | null {
-  const requests = toArray(trace.interventions).filter(({ act, step }) => step >= first && act.type === 'request');
+  const requests = toArray(trace.interventions).filter(({ act, step }) => step > first && act.type === 'request');
   let fork = rewind(trace, first - 1);
   for (const { at, act } of [...requests, { at: trace.head.world.now, act: null }]) {
     for (let next = extend(fork, at); next !== null; next = extend(fork, at)) {
-      if (next.steps.length > trace.steps.length + mostExtraSteps) return null;
+      if (next.steps.length > first + mostSteps) return null;
       fork = next;
     }
     const done = act && intervene(fork, act, at);

@@ -1,10 +1,12 @@
 import { worldAt } from '../../kernel/run';
+import type { AnyWorld } from '../../runs/any-trace';
 import { ownName } from '../../story/own-name';
 import { protocolNameIn } from '../../story/protocol-name';
 import { rulesOffText } from '../../story/rules-off';
 import { withoutRepeats } from '../../story/run-heading';
 import type { StepRange } from '../step-range';
 import { type Block, joined, paragraph } from './blocks';
+import { membersIn } from './members-in';
 import { isObserved, type ReportedRun } from './reported-run';
 import { diskTable, stateTable } from './state-table';
 
@@ -19,7 +21,7 @@ export function* opening(run: ReportedRun, title: string, { from, to }: StepRang
   const disks =
     from === 0 && (isPrepared || !entry.story.logs) ? diskTable(run, world, words('export.report.atStart')) : [];
   const start = words('export.report.start', {
-    members: membersOf(run),
+    members: membersOf(run, world),
     isEmpty: from === 0 && !isPrepared && disks.length === 0 && !isObserved(run),
   });
   const part = words(`export.report.${to < from ? 'none' : 'range'}`, {
@@ -44,10 +46,11 @@ export function titleOf({ trace, entry, words }: ReportedRun, given: string): Ex
 }
 
 /** Such as "three acceptors (A1, A2, A3)". A kind without the text `members.KIND` has only its names. */
-function membersOf({ trace: { setup }, entry, words }: ReportedRun): readonly string[] {
-  const kinds = [...new Set(setup.processes.map(({ kind }) => kind))];
+function membersOf({ entry, words }: ReportedRun, world: AnyWorld): readonly string[] {
+  const members = membersIn(world, entry.story);
+  const kinds = [...new Set(members.map(({ kind }) => kind))];
   return kinds.flatMap((kind) => {
-    const names = setup.processes.filter((process) => process.kind === kind).map(({ name }) => name);
+    const names = members.filter((process) => process.kind === kind).map(({ name }) => name);
     const text = ownName(words, entry.portrait, `members.${kind}`, '', { count: names.length });
     if (text === '') return names;
     return kinds.length === 1 ? text : words('export.report.aside', { text, aside: names });

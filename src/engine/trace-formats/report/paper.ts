@@ -19,7 +19,7 @@ export const reportStyles = `
 & :is(h1, h2, th, b, hgroup, .report-lead, [role="note"]) { font-weight: 700; }
 & .report-lead { margin: 0; font-size: 15px; }
 & .report-lead + ul { break-before: avoid; }
-& [role="note"] { padding-left: 8px; border-left: 4px solid; }
+& [role="note"] { padding-left: 8px; border-left: 4px solid; break-after: avoid; }
 & ul { padding-left: 22px; list-style: disc; }
 & table { width: 100%; margin: 0 0 12px; border-collapse: collapse; font-size: 12px; line-height: 15px; }
 & :is(th, td) { min-width: 3.5em; padding: 2px 8px 2px 0; border-bottom: 1px solid #bbb; text-align: left; vertical-align: top; }
@@ -27,10 +27,10 @@ export const reportStyles = `
 & [data-numbers="2"] tr > :nth-child(-n + 3) { width: 0; min-width: 0; white-space: nowrap; }
 & [data-numbers="2"] tr > :nth-child(-n + 2) { text-align: right; }
 & [data-numbers="2"] th:nth-child(n + 5) { width: 25%; }
-& :is(tr, figure, [data-numbers="0"]) { break-inside: avoid; }
-& figure { margin: 8px 0 0; }
+& :is(tr, figure, pre, [data-numbers="0"]) { break-inside: avoid; }
+& figure { margin: 8px 0 16px; }
 & figure > svg { display: block; max-width: 100%; height: auto; margin: 0 auto; }
-& pre { font: 11px/14px monospace; }
+& pre { font: 11px/14px monospace; break-before: avoid; }
 @media print { @supports (-moz-appearance: none) {
   & h2 { margin-bottom: -136px; padding-bottom: 140px; break-inside: avoid; }
   & .report-lead:has(+ ul) { margin-bottom: -24px; padding-bottom: 24px; break-inside: avoid; }
@@ -39,10 +39,7 @@ export const reportStyles = `
 
 /** The height that these blocks leave on their last page. It errs low, or a diagram would move to the next page. */
 export const roomAfter = (blocks: readonly Block[]): number =>
-  paper.height - ((4 + heightOfAll(blocks)) % paper.height);
-
-/** It errs high. */
-export const heightOfAll = (blocks: readonly Block[]): number => sum([...heightsOf(blocks)]);
+  paper.height - ((4 + sum([...heightsOf(blocks)])) % paper.height);
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, each) => total + each, 0);
 

@@ -5,17 +5,19 @@ import { withNotes } from '../../narration/notes';
 import { exactLines } from '../../runs/exact-lines';
 import { madeRunOf } from '../../runs/made-run';
 import { scenarioText } from '../../runs/scenario-text';
-import { type Telling, tellInParts } from '../../story/telling';
-import { clipped, type StepRange, wholeRun } from '../step-range';
+import { tellInParts } from '../../story/telling';
+import { clipped, wholeRun } from '../step-range';
 import { reportParts, type WriteOptions } from '../write-options';
 import { type Blocks, collected, heading, paragraph, pausing } from './blocks';
 import { chaptersWithin } from './chapters-within';
 import { diagramOf } from './diagram';
 import { opening } from './opening';
-import { heightOfAll, heightsOf, paper, roomAfter } from './paper';
+import { heightsOf, paper, roomAfter } from './paper';
+import { printedConclusion } from './printed-conclusion';
 import { receiptLists } from './receipt-lists';
 import { isObserved, type ReportedRun } from './reported-run';
 import { otherRuns, summaryBlocks } from './summary-lists';
+import type { ToldRange } from './with-receivers';
 import { writeChapters } from './write-chapters';
 
 /** The one document about a run. The diagram and the steps are made when they are read. Steps count from 1, as on the page. */
@@ -25,20 +27,14 @@ export function* reportOf(run: ReportedRun, options: WriteOptions): Blocks {
   const range = clipped(trace, options.range ?? wholeRun);
   const telling = withNotes(yield* pausing(tellInParts(rewind(trace, range.to), entry.story)), notes);
   const summary = parts.includes('summary')
-    ? yield* collected(summaryBlocks({ ...run, telling, range, annotator }))
+    ? yield* collected(summaryPart({ ...run, telling, range, annotator }, options))
     : [];
-  // The state at the very end follows the diagram, so that the first page has room for a whole election.
-  const finalState = summary.splice(summary.findLastIndex(({ type }) => type === 'list') + 1);
   const front = [...opening(run, title, range), ...(description ? [paragraph(description)] : []), ...summary];
   yield* front;
-  const closing = parts.includes('summary') ? yield* collected(endOfSummary(run, telling, range, options)) : [];
-  const hasSteps = parts.includes('steps');
-  if (parts.includes('diagram') && !isObserved(run))
-    yield* diagramOf(run, options, roomAfter(front), hasSteps ? undefined : heightOfAll([...finalState, ...closing]));
-  yield* finalState;
-  if (hasSteps) yield* stepTables(run, options);
-  yield* closing;
-  if (hasSteps) yield* scenario(run, title);
+  if (parts.includes('diagram') && !isObserved(run)) yield* diagramOf(run, options, roomAfter(front));
+  if (!parts.includes('steps')) return;
+  yield* stepTables(run, options);
+  yield* scenario(run, title);
 }
 
 /** Whether the part `steps` fills at most this many pages. It reads no further. */
@@ -60,10 +56,22 @@ function* stepTables(run: ReportedRun, options: WriteOptions): Blocks {
   yield* writeChapters(run, yield* pausing(chaptersWithin(run, range, options.notes ?? [])), options);
 }
 
-function* endOfSummary(run: ReportedRun, telling: Telling, range: StepRange, options: WriteOptions): Blocks {
+/** All of it comes before the diagram, so that a short run has its whole result on the first page. */
+function* summaryPart(run: ToldRange, options: WriteOptions): Blocks {
+  const { telling, range } = run;
+  yield* summaryBlocks(run);
+  yield* conclusion(run, options);
   yield* receiptLists(run, telling, range);
   yield* invariants(run, range.to);
   yield* otherRuns(run, options);
+}
+
+function* conclusion(run: ToldRange, { language = 'en' }: WriteOptions): Blocks {
+  const { trace, words, range } = run;
+  const claim = range.to < range.from ? null : printedConclusion({ ...run, trace: rewind(trace, range.to) }, language);
+  if (claim === null) return;
+  yield heading(words('export.report.conclusion'));
+  yield { type: 'list', lead: words(claim.says), items: claim.because ? [words(claim.because)] : [] };
 }
 
 /** An invariant that broke before the range does not hold in it. */

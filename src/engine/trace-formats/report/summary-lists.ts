@@ -1,36 +1,61 @@
-import type { ProtocolTypes } from '../../kernel/protocol';
-import type { Step } from '../../kernel/trace';
-import { at } from '../../kernel/vector';
+import { at, toArray } from '../../kernel/vector';
 import { withNotes } from '../../narration/notes';
 import { rulesOffText } from '../../story/rules-off';
 import { tellInParts } from '../../story/telling';
-import { clipped, wholeRun } from '../step-range';
+import { clipped, isIn, wholeRun } from '../step-range';
 import type { WriteOptions } from '../write-options';
 import { type Block, type Blocks, heading, joined, pausing, type RichText, spansOf } from './blocks';
 import type { ReportedRun } from './reported-run';
 import { stateAfter } from './state-table';
-import { type Episode, type SummaryLine, sentencesText, summaryOf } from './summary';
+import { isSameMoment, type SummaryLine, sentencesText, summaryOf } from './summary';
 import { type ToldRange, withReceivers } from './with-receivers';
 
 /** Rivals can duel for thousands of steps. */
 const mostLines = 24;
 
-/** The acts with their key sentences. Each fault also has the state that it has led to when the next act comes. */
+/**
+ * The acts with their key sentences. The state is shown where an invariant breaks, at the end, and after each fault when the next
+ * act comes.
+ */
 export function* summaryBlocks(run: ToldRange): Generator<Block> {
-  const { telling, range } = run;
+  const { telling, range, words } = run;
   const episodes = summaryOf(run, telling, range);
+  const violations = firstViolations(run);
   let hasOpenFault = false;
-  for (const [i, episode] of episodes.entries()) {
-    yield episodeList(run, episode);
-    const { act } = episode;
+  let shown = range.from - 1;
+  for (const [i, { act, lines }] of episodes.entries()) {
     const next = episodes[i + 1]?.act;
-    const end = next ? firstOfActs(run, next.step) - 1 : range.to;
+    const end = next ? firstOfActs(run, next.firstStep) - 1 : range.to;
+    let [lead, rest] = [act, lines];
+    for (const [step, names] of violations) {
+      if (step <= shown || step > end) continue;
+      const earlier = rest.filter((line) => line.step <= step);
+      yield* episodeList(run, lead, earlier);
+      for (const name of names)
+        yield { type: 'warning', text: words('export.report.brokenAt', { name, step: String(step + 1) }) };
+      yield* stateAfter(run, step);
+      [lead, rest, shown] = [null, rest.slice(earlier.length), step];
+    }
+    yield* episodeList(run, lead, rest);
     hasOpenFault ||= act?.isFault === true;
     // Acts of the same moment have one outcome.
-    if (!act || !hasOpenFault || (next && end < act.step)) continue;
-    yield* stateAfter(run, end);
-    hasOpenFault = false;
+    if (!act || !hasOpenFault || end < act.step) continue;
+    if (shown < end) yield* stateAfter(run, end);
+    [hasOpenFault, shown] = [false, end];
   }
+  if (shown < range.to) yield* stateAfter(run, range.to);
+}
+
+/** The names of the invariants by the step at which each first breaks in the range, the earliest first. */
+function firstViolations({ trace, entry, words, range }: ToldRange): ReadonlyMap<number, readonly string[]> {
+  const inRange = toArray(trace.violations).filter(({ step }) => isIn(range, step));
+  const names = new Map<number, readonly string[]>();
+  for (const violation of inRange) {
+    const { step, invariant } = violation;
+    if (inRange.find((each) => each.invariant === invariant) !== violation) continue;
+    names.set(step, [...(names.get(step) ?? []), words(`${entry.portrait.catalogue}.invariant.${invariant}.name`)]);
+  }
+  return names;
 }
 
 /** One sentence can tell several acts in a row, such as all repairs at once, and then has the step of the last. */
@@ -40,15 +65,10 @@ function firstOfActs({ trace }: ReportedRun, last: number): number {
   return first;
 }
 
-/** No two steps share an instant. */
-const isSameMoment = (earlier?: Step<ProtocolTypes>, later?: Step<ProtocolTypes>): boolean =>
-  earlier?.occurrence.type === 'act' && later !== undefined && later.at - earlier.at <= 1;
-
-const episodeList = (run: ToldRange, { act, lines }: Episode): Block => ({
-  type: 'list',
-  lead: act ? textOf(run, act) : '',
-  items: withoutRepeats(itemsOf(run, lines)),
-});
+const episodeList = (run: ToldRange, act: SummaryLine | null, lines: readonly SummaryLine[]): readonly Block[] =>
+  act === null && lines.length === 0
+    ? []
+    : [{ type: 'list', lead: act ? textOf(run, act) : '', items: withoutRepeats(itemsOf(run, lines)) }];
 
 /** The story returns to a sentence after an interruption, but a list needs it only once. The last item is the outcome, so it stays. */
 function withoutRepeats(items: readonly RichText[]): readonly RichText[] {
@@ -73,9 +93,9 @@ export function* otherRuns(run: ReportedRun, { others = [], annotator }: WriteOp
       range: clipped(trace, { ...wholeRun, ...range }),
       annotator: entry === run.entry ? annotator : undefined,
     };
-    const lines = summaryOf(other, telling, other.range).flatMap(({ act, lines, outcome }) => [
+    const lines = summaryOf(other, telling, other.range).flatMap(({ act, lines }) => [
       ...(act ? [act] : []),
-      ...lines.filter(({ says, isKey }) => isKey || outcome.includes(says)),
+      ...lines.filter(({ isKey }, i) => isKey || i === lines.length - 1),
     ]);
     if (lines.length === 0) continue;
     const rulesOff =

@@ -1,11 +1,12 @@
 import { isHoldBack } from '../../contract/crash-point';
 import { isFault } from '../../contract/fault';
 import type { Claim } from '../../contract/story';
-import type { Act } from '../../kernel/act';
+import { type Act, breaksAssumptions } from '../../kernel/act';
 import type { StepIndex } from '../../kernel/ids';
 import type { ProtocolTypes } from '../../kernel/protocol';
 import type { Sentence } from '../../kernel/sentence';
-import { at, lowerBound, slice, toArray, type Vector } from '../../kernel/vector';
+import type { Step } from '../../kernel/trace';
+import { at, lowerBound, slice, toArray } from '../../kernel/vector';
 import { type KeyScene, keyScenes, keySentencesOf, restingScene } from '../../narration/key-scenes';
 import { isNote } from '../../narration/notes';
 import { withoutHandling } from '../../narration/without-handling';
@@ -22,8 +23,6 @@ export interface Episode {
   /** Null for what happens before the first act. */
   readonly act: ActLine | null;
   readonly lines: readonly SummaryLine[];
-  /** How it ends, in at most two sentences. Empty if the story says nothing after the act. */
-  readonly outcome: readonly Sentence[];
 }
 
 export interface SummaryLine extends Pick<Claim, 'kind' | 'actor' | 'says' | 'because' | 'tone' | 'isKey'> {
@@ -31,6 +30,7 @@ export interface SummaryLine extends Pick<Claim, 'kind' | 'actor' | 'says' | 'be
 }
 
 export interface ActLine extends SummaryLine {
+  /** Of several acts that its sentence tells, the first fault, or else the last act. */
   readonly done: Act<ProtocolTypes>;
   /** The first of the acts that its sentence tells. */
   readonly firstStep: StepIndex;
@@ -51,15 +51,16 @@ export function summaryOf(run: ReportedRun, telling: Telling, range: StepRange):
   const { scenes } = withoutHandling(telling);
   const table = keySentencesOf(run.entry.story, run.trace.setup);
   const positionOf = (first: number): number => lowerBound(scenes, ({ step }) => step >= first);
-  const between = (from: number, end = range.to + 1): readonly Scene[] => [
-    ...slice(scenes, positionOf(from), positionOf(end)),
-  ];
+  const between = (from: number, end = range.to + 1): readonly Scene[] =>
+    [...slice(scenes, positionOf(from), positionOf(end))].filter(
+      ({ step, claim }) => isNote(claim) || claim.tone === 'broken' || !isStopForForcedList(run, step, range),
+    );
   // The first scene of a run comes before its first step.
   const start = range.from === 0 ? -1 : range.from;
   const acts = actsIn(run, range, between(start));
   return [null, ...acts].flatMap((done, i): Episode | [] => {
     const keys = keyScenes(between(done?.step ?? start, acts[i]?.step), table).map(onPaper);
-    if (done === null) return keys.length === 0 ? [] : { act: null, ...courseOf(keys, telling) };
+    if (done === null) return keys.length === 0 ? [] : { act: null, lines: linesOf(keys) };
     const own = keys[0] && tellsAct(run, keys[0], done) ? keys[0] : undefined;
     const line: SummaryLine = own
       ? lineOf(own)
@@ -75,19 +76,28 @@ export function summaryOf(run: ReportedRun, telling: Telling, range: StepRange):
     // Only the story has a sentence for several acts at once.
     const isGroup = own?.claim.firstStep !== undefined || (done.act.type === 'cut' && line.says.isGeneral);
     const event = isGroup ? line.says : done.says;
-    const isHarmful = isFault(done.act, run.trace.setup.timing);
-    const held = 'process' in done.act && isHarmful ? heldWrite(run, done.act.process, done.step) : null;
+    const firstStep = own?.claim.firstStep ?? done.step;
+    const fault = firstFault(run, firstStep, done.step);
+    const held = fault && 'process' in fault ? heldWrite(run, fault.process, firstStep) : null;
     const act = {
       ...line,
       because: held ?? line.because,
-      done: done.act,
-      firstStep: own?.claim.firstStep ?? done.step,
+      done: fault ?? done.act,
+      firstStep,
       event,
-      isFault: isHarmful,
+      isFault: fault !== undefined,
       isRequest: done.act.type === 'request',
     };
-    return { act, ...courseOf(keys, telling, own) };
+    return { act, lines: linesOf(keys, own) };
   });
+}
+
+/** A forced list of voters counts too, although its act starts a server. */
+function firstFault({ trace }: ReportedRun, from: StepIndex, to: StepIndex): Act<ProtocolTypes> | undefined {
+  const { interventions, setup } = trace;
+  const positionOf = (first: number): number => lowerBound(interventions, ({ step }) => step >= first);
+  const acts = [...slice(interventions, positionOf(from), positionOf(to + 1))].map(({ act }) => act);
+  return acts.find((act) => isFault(act, setup.timing) || breaksAssumptions(act));
 }
 
 /** A request has no full stop, but needs one before another sentence. */
@@ -106,13 +116,34 @@ function actsIn(run: ReportedRun, range: StepRange, scenes: readonly Scene[]): r
   const merged = mergedActs(run, scenes);
   return toArray(run.trace.interventions).flatMap(({ act, step }) => {
     const isGrouped =
-      merged.has(step) || groups.some(({ claim }) => Number(claim.firstStep) <= step && step < Number(claim.step));
+      merged.has(step) ||
+      isStopForForcedList(run, step, range) ||
+      groups.some(({ claim }) => Number(claim.firstStep) <= step && step < Number(claim.step));
     const says = isIn(range, step) && !isGrouped && !isHoldBack(act) ? actSentence(run, act, step) : null;
     if (says === null) return [];
     // In the table of steps, a column names the process that gets a request.
     return { act, step, says: act.type === 'request' ? { ...says, id: 'export.report.requestTo' } : says };
   });
 }
+
+/** A server must stop before it can start with a forced list. If it does both at once, the stop is no fault of its own. */
+function isStopForForcedList({ trace: { steps } }: ReportedRun, step: number, range: StepRange): boolean {
+  const actAt = (index: number): Act<ProtocolTypes> | null => {
+    const occurrence = at(steps, index)?.occurrence;
+    return occurrence?.type === 'act' ? occurrence.act : null;
+  };
+  const stop = actAt(step);
+  if (stop?.type !== 'crash') return false;
+  for (let next = step + 1; next <= range.to && isSameMoment(at(steps, next - 1), at(steps, next)); next++) {
+    const act = actAt(next);
+    if (act?.type === 'start' && act.process === stop.process) return act.voters !== undefined;
+  }
+  return false;
+}
+
+/** No two steps share an instant. */
+export const isSameMoment = (earlier?: Step<ProtocolTypes>, later?: Step<ProtocolTypes>): boolean =>
+  earlier?.occurrence.type === 'act' && later !== undefined && later.at - earlier.at <= 1;
 
 /** Equal acts on several links at once have only one sentence, at the last of them. These are the steps of the others. */
 function mergedActs({ trace }: ReportedRun, scenes: readonly Scene[]): ReadonlySet<StepIndex> {
@@ -137,27 +168,12 @@ function tellsAct({ trace }: ReportedRun, { step, claim }: Scene, { act, ...done
 }
 
 /** It ends with the sentence that a pause would show, and so with a reason. */
-function courseOf(keys: readonly KeyScene[], telling: Telling, own?: KeyScene): Omit<Episode, 'act'> {
+function linesOf(keys: readonly KeyScene[], own?: KeyScene): readonly SummaryLine[] {
   const last = keys.at(-1);
   const end = last && restingScene(last);
-  if (end === undefined || end === own?.whole) return { lines: [], outcome: [] };
-  const earlier = keys.filter((key) => key !== own && key.whole !== end);
-  const point = turningPoint(earlier, end, telling);
-  return { lines: [...earlier, end].map(lineOf), outcome: [...(point ? [point.claim.says] : []), end.claim.says] };
+  if (end === undefined || end === own?.whole) return [];
+  return [...keys.filter((key) => key !== own && key.whole !== end), end].map(lineOf);
 }
-
-/** The last sentence can be about a straggler. Alone, it would hide the new leader or the decision that began the last period. */
-function turningPoint(scenes: readonly Scene[], end: Scene, { periods, lanes }: Telling): Scene | undefined {
-  const begun = presentAt(periods, end)?.at;
-  const point = scenes.find((scene) => scene.at === begun);
-  if (point === undefined || end.claim.tone === 'broken' || point.claim.actor === end.claim.actor) return undefined;
-  const spans = lanes.find(({ id }) => id === point.claim.actor)?.spans;
-  const leads = spans !== undefined && [point, end].every((scene) => presentAt(spans, scene)?.place.role === 'leads');
-  return leads || point.claim.isKey ? point : undefined;
-}
-
-const presentAt = <T extends Pick<Scene, 'at'>>(all: Vector<T>, scene: Scene): T | undefined =>
-  at(all, lowerBound(all, (each) => each.at > scene.at) - 1);
 
 function lineOf({ step, claim }: Scene): SummaryLine {
   const { kind, actor, says, because, tone } = claim;

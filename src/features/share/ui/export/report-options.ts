@@ -69,7 +69,10 @@ export function firstOwnAct(state: PlayerState): number | null {
 /** Once the user has acted, the title of the scenario is that of another run. */
 export function reportTitle(state: PlayerState, range: StepRange, words: Translate): string {
   if (firstOwnAct(state) === null) return state.title;
-  return sentencesText(defaultTitle({ trace: currentTrace(state), entry: state.entry, words }, range), words);
+  return sentencesText(
+    defaultTitle({ trace: currentTrace(state), entry: state.entry, words }, range, state.language),
+    words,
+  );
 }
 
 const partsOf = (state: PlayerState): Omit<OtherRun, 'title' | 'range'> => ({
