@@ -59,7 +59,7 @@ test('the stage exports as SVG and PNG, in both themes', async ({ page }) => {
   await openExport(page);
   await chooseFigure(page, 'screen');
   const light = await saved(page, 'svg');
-  expect(light.name).toBe(`ensemble-main-job.step-${step}.svg`);
+  expect(light.name).toBe(`ZooKeeper-Why-five-servers-and-not-one.step-${step}.svg`);
   const { texts, error } = await readSvg(page, light.text);
   expect(error).toBe('');
   for (const name of ['S1', 'S2', 'S3', 'S4', 'S5']) expect(texts).toContain(name);
@@ -155,7 +155,7 @@ test('a click or a key makes a label a blank, and the solution is a second file'
   const exam = await saved(page, 'svg');
   await page.getByTestId('export-solution').check();
   const solution = await saved(page, 'svg');
-  expect([exam.name, solution.name]).toEqual(['ensemble-exam.svg', 'ensemble-exam.solution.svg']);
+  expect([exam.name, solution.name]).toEqual(['ZooKeeper.exam.svg', 'ZooKeeper.exam.solution.svg']);
   expect(await readSvg(page, exam.text)).toMatchObject({ error: '', texts: expect.arrayContaining(['UPTODATE']) });
   for (const text of ['vote S5', last])
     expect([exam, solution].map((file) => file.text.includes(text))).toEqual([false, true]);
@@ -234,7 +234,7 @@ test('the steps export as text and as a time line', async ({ page, context }, in
   });
   await test.step('the scenario gives the same run', async () => {
     const { name, text } = await saved(page, 'scenario');
-    expect(name).toBe('ensemble-main-job.txt');
+    expect(name).toBe('ZooKeeper-Why-five-servers-and-not-one.txt');
     const file = info.outputPath(name);
     writeFileSync(file, text);
     expect(JSON.parse(inNode(file))).toEqual(JSON.parse((await saved(page, 'trace')).text));
@@ -244,7 +244,7 @@ test('the steps export as text and as a time line', async ({ page, context }, in
     await chooseSteps(page, 11, 40);
     const lines = (text: string): number => text.trimEnd().split('\n').length;
     const table = await saved(page, 'csv');
-    expect(table.name).toBe('ensemble-main-job.11-40.csv');
+    expect(table.name).toBe('ZooKeeper-Why-five-servers-and-not-one.11-40.csv');
     expect(table.text.slice(0, 6)).toBe('\ufeffstep,');
     expect(lines(table.text)).toBe(1 + 30);
     expect(lines((await saved(page, 'events')).text)).toBe(1 + 30);
@@ -259,7 +259,7 @@ test('the steps export as text and as a time line', async ({ page, context }, in
     await chooseFigure(page, 'time');
     await chooseSteps(page, 10, 60);
     const drawing = await saved(page, 'svg');
-    expect(drawing.name).toBe('ensemble-main-job.10-60.time.svg');
+    expect(drawing.name).toBe('ZooKeeper-Why-five-servers-and-not-one.10-60.time.svg');
     const { texts, error } = await readSvg(page, drawing.text);
     expect(error).toBe('');
     for (const name of ['S1', 'S2', 'S3', 'S4', 'S5']) expect(texts).toContain(name);

@@ -14,15 +14,22 @@ test('after a kill, the first sheet says what happened and why S4 won', async ({
   await page.keyboard.press('k');
   await openExport(page);
   await expect(page.getByTestId('export-title')).toHaveValue('S5 dies. S4 leads epoch 2.');
-  const story = /^ZooKeeper.*S5 dies\..*S4 beats S3 in the vote: equal logs, larger id.*vote S4.*UPTODATE/;
+  const story =
+    /^ZooKeeper.*S5 dies\..*S4 beats S3 in the vote: equal logs, larger id.*Conclusion\s*S4 leads epoch 2.*Invariants/;
   const printed = page.locator('body > article');
   for (const format of ['A4', 'Letter']) {
     await page.getByTestId('export-print').click();
     await expect(printed).toBeAttached();
-    expect(await firstSheet(page, format)).toMatch(story);
+    // The browser names a PDF after it.
+    await expect(page).toHaveTitle('ZooKeeper: S5 dies. S4 leads epoch 2.');
+    const sheets = [];
+    for await (const text of sheetTexts(await page.pdf({ format }))) sheets.push(text);
+    expect(sheets).toEqual([expect.stringMatching(story), expect.stringMatching(/crash.*vote S4.*UPTODATE/)]);
     await expect(printed).toHaveCount(0);
   }
 
+  await expect(page).toHaveTitle(/– Ensemble$/);
+  expect((await saved(page, 'html')).name).toBe('ZooKeeper-S5-dies-S4-leads-epoch-2.html');
   await page.getByTestId('export-title').fill('Week <b>3</b>');
   await expect(page.getByTestId('export-report').locator('h1')).toHaveText('Week <b>3</b>');
   const { path } = await saved(page, 'html');
@@ -35,7 +42,7 @@ test('after a kill, the first sheet says what happened and why S4 won', async ({
   expect(await firstSheet(reader, 'Letter')).toMatch(story);
   expect(asked).toHaveLength(1);
 
-  expect((await saved(page, 'csv')).name).toBe('ensemble-main-job.csv');
+  expect((await saved(page, 'csv')).name).toBe('ZooKeeper-Week-b-3-b.csv');
   await expect(page.getByTestId('export-tab-handout')).toHaveCount(0);
   await page.getByTestId('export-tab-report').click();
   await chooseSteps(page, 9, 2);

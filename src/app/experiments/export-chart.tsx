@@ -6,6 +6,7 @@ import { chartRoute } from '../../ui/chart/chart-route';
 import { Button, Notice } from '../../ui/controls';
 import { Dialog } from '../../ui/controls/dialog';
 import { CopyField } from '../../ui/files/copy-field';
+import { fileNameOf } from '../../ui/files/file-name';
 import { LinkNote } from '../../ui/files/link-note';
 import { useLinkBase } from '../../ui/files/public-address';
 import { saveFile } from '../../ui/files/save-file';
@@ -24,11 +25,11 @@ export function ExportChart({ spec, drawn }: ExportChartProps): JSX.Element {
   const base = useLinkBase();
   const [hasFailed, setFailed] = useState(false);
   const link = base && base + addressOf(chartRoute(spec));
-  const name = [spec.id, (spec.setup === null && variantIn(spec)) || []].flat().join('-');
   const complete = drawn?.chart.headline ? drawn : null;
   const save = (format: ChartFormat): void => {
     setFailed(false);
     if (complete === null) return;
+    const name = fileNameOf(t(complete.chart.question), (spec.setup === null && variantIn(spec)) || '');
     chartFile(complete, format, t).then(
       (blob) => saveFile(`${name}.${format}`, blob),
       () => setFailed(true),

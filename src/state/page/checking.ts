@@ -1,7 +1,6 @@
 import type { Decided } from '../../engine/checker/decided';
 import { canBeDecided } from '../../engine/findings/can-be-decided';
 import { checkDialogs, goalDialog } from '../../engine/findings/check-dialogs';
-import { foundId } from '../../engine/findings/found-id';
 import type { Inquiry } from '../../engine/findings/inquiry';
 import type { ProtocolTypes, RuleId } from '../../engine/kernel/protocol';
 import type { Setup } from '../../engine/kernel/world';
@@ -11,12 +10,6 @@ import type { KnownDecision, OverviewId, PageStore } from './contract';
 import type { Route } from './route';
 
 export { checkDialogs, goalDialog };
-
-/** All runs of the checker have one id, so their files are named after the protocol and the missing rule. */
-export function fileNameOf(state: PlayerState): string {
-  const { protocol, rulesOff } = currentTrace(state).setup;
-  return state.scenario.id === foundId ? [protocol, ...rulesOff.slice(0, 1)].join('-without-') : state.scenario.id;
-}
 
 /** Opens the checker with a cluster, and with a rule that is off in it. */
 export const openCheck = (page: PageStore, own: Setup<ProtocolTypes>, rule: RuleId | null): void =>

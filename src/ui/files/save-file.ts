@@ -8,10 +8,3 @@ export function saveFile(name: string, blob: Blob): void {
   // Some browsers start to read the file only later.
   setTimeout(() => URL.revokeObjectURL(address), 60_000);
 }
-
-/** The words of a title as the name of a file, without an ending. Undefined if it has none. */
-export const fileNameOf = (title: string): string | undefined =>
-  title
-    .match(/[\p{L}\d]+/gu)
-    ?.join('-')
-    .slice(0, 80);

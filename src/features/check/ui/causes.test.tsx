@@ -15,7 +15,6 @@ import { foresee } from '../../../engine/runs/foresee';
 import { currentTrace } from '../../../engine/runs/selectors';
 import { describeDisk } from '../../../engine/story/describe-disk';
 import { tell } from '../../../engine/story/telling';
-import { fileNameOf } from '../../../state/page/checking';
 import type { PageStore } from '../../../state/page/contract';
 import { createPage } from '../../../state/page/create-page';
 import { playerOf, stillClock } from '../../../state/player/player-fixture';
@@ -100,9 +99,6 @@ it('ends a blocked run once, with the sentence of the story', () => {
   expect(t(last?.claim.says ?? '')).toContain('blocked');
   expect(state.notes).toEqual([]);
 });
-
-it('names the files of a counterexample after its rule', () =>
-  expect(fileNameOf(opened('raft', 'vote-on-disk'))).toBe('raft-without-vote-on-disk'));
 
 it('points at the old entry of Figure 8 in the note about its commit', () => {
   const scenes = toArray(toldRun(opened('raft', 'commits-own-term')).telling.scenes);

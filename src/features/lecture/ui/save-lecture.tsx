@@ -5,7 +5,7 @@ import { ownValue } from '../../../engine/kernel/own-value';
 import { inLanguage } from '../../../engine/lessons/lesson-text';
 import { usePage } from '../../../state/page/use-page';
 import { Button, Notice } from '../../../ui/controls';
-import { fileNameOf } from '../../../ui/files/save-file';
+import { fileNameOf } from '../../../ui/files/file-name';
 import { referencesIn } from '../model/stored-text';
 import { saveLectureFile } from './lecture-file';
 import { useDesk } from './use-desk';
@@ -16,7 +16,7 @@ export function SaveFile({ id }: { readonly id: string }): JSX.Element | null {
   const language = usePage((page) => page.language);
   const saved = useStore(useDesk().store, ({ lectures }) => ownValue(lectures, id));
   if (!saved?.text) return null;
-  const name = fileNameOf(inLanguage(saved.title, language)) ?? 'lecture';
+  const name = fileNameOf(inLanguage(saved.title, language));
   return (
     <Button data-testid="lecture-save" onClick={() => void saveLectureFile(name, saved.text)}>
       {t('lecture.save')}

@@ -4,7 +4,8 @@ import type { Sentence } from '../../../engine/kernel/sentence';
 import type { Refused } from '../../../engine/sharing/one-file/content';
 import { writeHtmlFile } from '../../../engine/sharing/one-file/html-file';
 import { Button, Notice } from '../../../ui/controls';
-import { fileNameOf, saveFile } from '../../../ui/files/save-file';
+import { fileNameOf } from '../../../ui/files/file-name';
+import { saveFile } from '../../../ui/files/save-file';
 import { loadTemplate } from './load-template';
 import type { FileToSave } from './ports';
 import './file-offer.css';
@@ -69,7 +70,7 @@ async function saveHtmlFile(file: FileToSave): Promise<Outcome> {
   const loaded = await loadTemplate();
   const written = loaded.ok ? writeHtmlFile(loaded.template, file.title, file) : loaded;
   if (!written.ok) return written;
-  const name = `${fileNameOf(file.title) ?? 'ensemble'}.html`;
+  const name = `${file.name ?? fileNameOf(file.title)}.html`;
   saveFile(name, new Blob([written.bytes], { type: 'text/html' }));
   const megabytes = (written.bytes.length / 1e6).toFixed(1);
   return { ok: true, status: { id: 'share.file.saved', values: { name, megabytes } } };

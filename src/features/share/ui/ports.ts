@@ -26,6 +26,8 @@ export interface EmbedWishes {
 export interface FileToSave extends Content {
   readonly ok: true;
   readonly title: string;
+  /** Of the file, without its extension. By default, the words of the title. */
+  readonly name?: string;
   readonly warnings?: readonly Sentence[];
 }
 

@@ -29,7 +29,3 @@ export function pngProblem({ figure: { diagram, from, to } }: Picture): Sentence
   const values = { from: from + 1, to: to + 1, count: diagram.rowCount, most: mostPngRows };
   return diagram.rowCount > mostPngRows ? { id: 'export.problem.pngTooLong', values } : null;
 }
-
-/** Without its extension. That of an exam does not name the scenario, which often tells the outcome. */
-export const diagramName = ({ figure, look }: Picture, stem: string): string =>
-  figure.isExam ? `ensemble-exam${look.isSolution ? '.solution' : ''}` : `${stem}.messages`;

@@ -4,7 +4,6 @@ import type { Sentence } from '../../../../engine/kernel/sentence';
 import { currentTrace } from '../../../../engine/runs/selectors';
 import type { WriteOptions } from '../../../../engine/trace-formats/write-options';
 import { runFormats, writeRun } from '../../../../engine/trace-formats/write-run';
-import { fileNameOf } from '../../../../state/page/checking';
 import type { Whereabouts } from '../../../../state/page/contract';
 import type { PlayerState } from '../../../../state/player/contract';
 import { gathered, type Work } from '../../pictures/work';
@@ -12,8 +11,9 @@ import type { MadeLink } from '../ports';
 import { exportedText } from './exported-text';
 import { type ExportKind, isPicture } from './kinds';
 import { fileOf, makePicture } from './make-picture';
-import { reportOptions } from './report-options';
-import { type ExportSettings, hasRange, rangeOf } from './settings';
+import { reportOptions, reportTitle } from './report-options';
+import { runFileName } from './run-file-name';
+import { type ExportSettings, hasRange, isDiagram, rangeOf } from './settings';
 
 /** A file, or the reason why there is none. */
 export type Made = { readonly name: string; readonly blob: Blob; readonly said?: readonly Sentence[] } | Refusal;
@@ -39,19 +39,25 @@ export const failed = (error: unknown): Refusal =>
 /** Exports the current branch. The modules for pictures load on demand. */
 export async function makeFile(kind: ExportKind, settings: ExportSettings, source: Source, work: Work): Promise<Made> {
   const { state, t } = source;
+  const isStill = kind === 'png' || kind === 'svg';
   // A handout and a picture of one moment have no range, so a wrong one must not stop them.
-  const isMoment = kind === 'handout' || ((kind === 'png' || kind === 'svg') && !hasRange(settings.figure));
+  const isMoment = kind === 'handout' || (isStill && !hasRange(settings.figure));
   const range = isMoment ? { from: state.step, to: state.step } : rangeOf(settings, currentTrace(state));
-  const base = `ensemble-${fileNameOf(state)}`;
-  if (kind === 'scenario') return fileOf(`${base}.txt`, [exportedText(state)], 'text/plain');
+  if (kind === 'scenario')
+    return fileOf(`${runFileName(state, t, settings.title)}.txt`, [exportedText(state)], 'text/plain');
   if (range === null) return refused('range');
   const isWhole = settings.range === 'whole';
-  const stem = isWhole ? base : `${base}.${range.from + 1}-${range.to + 1}`;
+  const isPart = !isWhole && settings.range !== 'own';
+  // A file that shows its title has that one in its name.
+  const showsTitle = kind === 'html' || kind === 'markdown' || (isStill && isDiagram(settings.figure));
+  const title = settings.title ?? (showsTitle ? reportTitle(state, range, t) : null);
+  const base = runFileName(state, t, title);
+  const stem = isPart ? `${base}.${range.from + 1}-${range.to + 1}` : base;
   if (isPicture(kind)) return makePicture(kind, { settings, source, range, base, stem }, work);
   const { extension, mediaType } = runFormats[kind];
   const options: WriteOptions =
     kind === 'html' || kind === 'markdown'
-      ? await reportOptions(source, settings, range, work.signal)
+      ? await reportOptions(source, { ...settings, title }, range, work.signal)
       : {
           title: state.title,
           words: t,

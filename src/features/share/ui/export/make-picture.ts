@@ -17,16 +17,17 @@ import type { Easel } from '../../pictures/easel';
 import type { StageLook, StagePart } from '../../pictures/stage-svg';
 import { gathered, type Work } from '../../pictures/work';
 import type { PictureKind } from './kinds';
-import { diagramName, makeDiagram, pngProblem } from './make-diagram';
+import { makeDiagram, pngProblem } from './make-diagram';
 import type { Made, Source } from './make-file';
 import { reportOptions } from './report-options';
+import { runFileName } from './run-file-name';
 import { type ExportSettings, figureName, hasRange, isDiagram, widths } from './settings';
 
 export interface PictureWish {
   readonly settings: ExportSettings;
   readonly source: Source;
   readonly range: StepRange;
-  /** File names without their extension. `stem` also contains the steps. */
+  /** File names without their extension. `stem` also contains the steps, if the user has chosen some. */
   readonly base: string;
   readonly stem: string;
 }
@@ -87,7 +88,12 @@ async function makeStill(
     if ('problem' in picture) return picture;
     const problem = kind === 'png' ? pngProblem(picture) : null;
     if (problem !== null) return { problem };
-    return drawn(diagramName(picture, stem), await inParts(pictureFile(picture, look.font), work.signal));
+    // The title often tells the outcome, so an exam has only the protocol in its name.
+    const exam = `${runFileName(state, t, '')}.exam${picture.look.isSolution ? '.solution' : ''}`;
+    return drawn(
+      picture.figure.isExam ? exam : `${stem}.messages`,
+      await inParts(pictureFile(picture, look.font), work.signal),
+    );
   }
   const name = hasRange(figure) ? stem : `${base}.step-${state.step + 1}`;
   if (figure === 'screen') {
@@ -135,7 +141,8 @@ async function makeHandout(
       wholeRun,
     );
     // A heading stands above it.
-    const blocks = diagramOf({ trace: currentTrace(getState()), entry, words: t }, options, paper.height - 60);
+    const height = paper.height - 60;
+    const blocks = diagramOf({ trace: currentTrace(getState()), entry, words: t }, options, height, height);
     return (await gathered(htmlOf(blocks), work)).join('');
   });
   const sheet = {

@@ -96,6 +96,6 @@ function PrintJob({ source, settings, done }: PrintJobProps): JSX.Element {
 }
 
 function PrintedReport({ blocks, done }: Pick<ShownReport, 'blocks'> & Pick<PrintJobProps, 'done'>): JSX.Element {
-  usePrint(done);
+  usePrint(done, blocks.find((block) => block.type === 'title')?.inOneLine);
   return createPortal(<Report blocks={blocks} />, document.body);
 }
