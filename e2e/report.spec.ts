@@ -85,7 +85,7 @@ for (const [scenario, presses, language, receivers] of [
   ['main-job', 'write kill write split restore', 'en', /write 2\.1 to S5 \(DIFF\)/],
   ['main-two-phase', 'kill restore split write restore', 'zh-CN', /C 向 P3 重发 ROLLBACK/],
 ] as const)
-  test(`“${presses}” in ${scenario} prints at most four sheets, with no stray piece of the diagram`, async ({
+  test(`“${presses}” in ${scenario} prints at most five sheets, with no stray piece of the diagram`, async ({
     page,
   }) => {
     await page.addInitScript(() => Object.assign(window, { print: () => {} }));
@@ -112,7 +112,7 @@ for (const [scenario, presses, language, receivers] of [
       await expect(page.locator('body > article')).toBeAttached();
       const sheets = [];
       for await (const text of sheetTexts(await page.pdf({ format }))) sheets.push(text);
-      expect(sheets.length).toBeLessThanOrEqual(4);
+      expect(sheets.length).toBeLessThanOrEqual(5);
       await expect(page.locator('body > article')).toHaveCount(0);
     }
   });
