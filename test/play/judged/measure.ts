@@ -153,11 +153,12 @@ function lastsUntilWin(past, { time }) {
   const [{ act: first } = {}] = acts;
   const isPlain =
     acts.length === 1 && first.type === 'crash' && first.process === before.process && acts[0].step > before.step;
-  // A majority has left its leader once the newer term is on its disks.
+  // A majority has left its leader once the newer term or ballot is on its disks.
+  const isNewer = ({ term, promised }) => (term ?? promised) === (win.facts.term ?? win.facts.ballot ?? null);
   const promises = toArray(past.steps).filter(
     ({ effects, occurrence }) =>
       effects.some(({ type }) => type === 'persist') ||
-      (occurrence.event?.kind === 'synced' && occurrence.event.stable.term === (win.facts.term ?? null)),
+      (occurrence.event?.kind === 'synced' && isNewer(occurrence.event.stable)),
   );
   const starts =
     isPlain && !hasLoss({ worlds: [past.head.world] }) ? acts : [...acts, ...toArray(past.milestones), ...promises];
