@@ -113,7 +113,7 @@ const halfLinesOn = (page: Page): Promise<string[]> =>
       range.selectNodeContents(text);
       const isCut = [...range.getClientRects()].some(({ left, top, height }) => {
         const showsAt = (share: number) => document.elementsFromPoint(left + 2, top + share * height).includes(text);
-        return showsAt(0.3) && !showsAt(0.75);
+        return showsAt(0.2) && !showsAt(0.75);
       });
       return isCut ? [text.textContent] : [];
     }),
