@@ -10,7 +10,7 @@ import type { Player } from '../../state/player/contract';
 import { runName } from '../../state/player/story/run-name';
 import { unsaved } from '../../state/player/unsaved';
 import { keptKey } from './expected';
-import { savedPresent } from './present-runs';
+import { savedLeft, savedPresent } from './present-runs';
 import { moveOldRuns, runs } from './runs';
 
 /** Changes of the view are saved a moment later, and when the page closes. Acts of the user are saved at once. */
@@ -35,6 +35,7 @@ export function keepRun(
   const { first } = page.getState();
   const standIn = isStandIn ? first.getState().scenario : null;
   let timer: number | null = null;
+  let savedId: string | null = null;
   let hasBegun = false;
   let hasFailed = false;
   let isWarned = false;
@@ -49,8 +50,8 @@ export function keepRun(
     // Without this mark, the next visit would not look for the run.
     memory.write(keptKey, '1');
     const kept = runs.save(run, runName(first.getState()));
-    const id = runs.currentId();
-    if (id !== null) onSave(id);
+    savedId = runs.currentId();
+    if (savedId !== null) onSave(savedId);
     unsaved.setState({ run: !kept.ok && isWork(run) });
     documentElement.toggleAttribute('data-kept', kept.ok);
     const isNews = kept.ok ? hasFailed : !isWarned;
@@ -84,6 +85,7 @@ export function keepRun(
     const isSamePair = pair?.runs === before.pair?.runs;
     const isSameFirst = isSameRun(scenario, before.scenario);
     if (isSameFirst && isSamePair) return;
+    if (!isSameFirst && timer !== null) saveLeft(page, before, savedId);
     // A pair that ends stays in the list, with the acts in both runs.
     if (!isSameFirst || before.pair !== null) changeRecord(page, before);
     stopSecond?.();
@@ -100,6 +102,12 @@ export function keepRun(
   window.document.addEventListener('visibilitychange', () => {
     if (window.document.visibilityState === 'hidden') saveIfDue();
   });
+}
+
+/** The last moves of the playhead are not saved yet. While the page takes an earlier run, the current record is already another. */
+function saveLeft(page: PageStore, { scenario }: Whereabouts, id: string | null): void {
+  const left = page.getState().leftRuns.of(scenario);
+  if (left !== null && id !== null && id === runs.currentId()) runs.save(savedLeft(left), runName(left.first));
 }
 
 const resumers = new WeakMap<LeftRun, () => void>();

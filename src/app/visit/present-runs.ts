@@ -2,6 +2,7 @@ import { savedRunOf } from '../../engine/sharing/save-run';
 import type { SavedRun } from '../../engine/sharing/saved-run';
 import { pairOf } from '../../state/page/compare/pair';
 import type { PageStore } from '../../state/page/contract';
+import type { LeftRun } from '../../state/page/left-runs';
 import { loadedRegistry } from '../registry';
 
 /** The current run, or both runs of a pair, to save or to send. */
@@ -12,3 +13,9 @@ export function savedPresent(page: PageStore): SavedRun {
     ...(crux && { crux }),
   };
 }
+
+/** The same for a run as the user has left it. */
+export const savedLeft = ({ first, second, where: { pair } }: LeftRun): SavedRun => ({
+  ...savedRunOf(first, loadedRegistry(), second ?? undefined),
+  ...(pair?.crux && { crux: pair.crux }),
+});
