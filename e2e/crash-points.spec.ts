@@ -126,6 +126,6 @@ for (const phone of [null, upright])
       for (const name of ['when', 'crash-role-follower', 'point-participant-voted']) await press(shown(name));
       await expect(shown('claim')).toContainText('was confirmed', { timeout: 30_000 });
       await press(page.getByRole('button', { name: 'Restore all' }));
-      await expect(shown('claim')).toContainText('P3 found its Yes, asked C, and committed.', { timeout: 30_000 });
+      await expect(shown('claim')).toContainText('All three have committed.', { timeout: 30_000 });
     });
   });

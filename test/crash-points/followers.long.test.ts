@@ -141,10 +141,16 @@ describe('the story', () => {
 
   it.each([
     ['twoPhase', 'participant-asked', 'has nothing to finish', 'P3 found no Yes on its disk, and asked nobody.'],
-    ['twoPhase', 'participant-voted', 'finds its Yes on disk', 'P3 found its Yes, asked C, and committed.'],
-    ['skeen', 'participant-voted', 'finds its Yes on disk', 'P3 found its Yes, asked the others, and committed.'],
+    ['twoPhase', 'participant-voted', 'finds its Yes on disk', 'P3 found its Yes on disk, was in doubt, and asked C.'],
+    ['skeen', 'participant-voted', 'finds its Yes on disk', 'was in doubt, and asked the others.'],
     ['book', 'participant-voted', 'has nothing to finish', 'P3 found no Yes on its disk, and asked nobody.'],
-    ['presumedCommit', 'participant-committed', 'has the outcome', 'P3 found its commit on disk, and asked nobody.'],
+    [
+      'presumedCommit',
+      'participant-committed',
+      'has the outcome',
+      'its disk has the outcome. So it has nothing to ask.',
+    ],
+    ['twoPhase', 'participant-committed', 'has the outcome', 'P3 found its commit on disk, and asked nobody.'],
     ['raft', 'follower-received', 'The write is not on its disk', 'S2 had lost the write, and has got it again.'],
     ['multi', 'follower-received', 'S2 catches up to slot 1', 'S2 had lost the write, and has got it again.'],
     ['zookeeper', 'follower-saved', 'finds the write on its disk', 'S1 still had the write on its disk.'],
@@ -158,7 +164,8 @@ describe('the story', () => {
     pressButton(get(), 'restore');
     get().toEnd();
     expect(keysOf(get())).toContainEqual(expect.stringContaining(told));
-    expect(english(headlineScene(get()).claim.says)).toBe(ending);
+    const { says, because } = headlineScene(get()).claim;
+    expect(`${english(says)} ${english(because)}`).toContain(ending);
   });
 
   it('tells the return even if the user restarts the victim before the story has ended', async () => {
@@ -170,12 +177,12 @@ describe('the story', () => {
     );
     pressButton(get(), 'restore');
     get().toEnd();
-    expect(english(headlineScene(get()).claim.says)).toBe('P3 found its Yes, asked C, and committed.');
+    expect(english(headlineScene(get()).claim.because)).toBe('P3 found its Yes on disk, was in doubt, and asked C.');
   });
 
-  it.each(['zookeeper', 'raft', 'multi'])('of %s says that the death hardly shows', async (kind) => {
+  it.each(['zookeeper', 'raft', 'multi'])('of %s says that a quorum remains', async (kind) => {
     const get = await played(kind, 'follower-saved');
-    expect(english(headlineScene(get()).claim.because)).toContain('hardly shows');
+    expect(english(headlineScene(get()).claim.because)).toMatch(/still leads\. A quorum remains without/);
   });
 
   it('of Raft stops where a follower stores the entry, but only if it explains every step', () => {

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { entries } from '../../src/cli/entries';
 import { createTranslator } from '../../src/engine/i18n/translator';
 import { currentTrace } from '../../src/engine/runs/selectors';
 import { isNews } from '../../src/engine/story/fate-sentences';
@@ -31,8 +32,12 @@ describe('the story of a fault', () => {
   const [zookeeper, raft, multi] = ['servers: 3', 'protocol: raft; servers: 3', 'protocol: multi-paxos; servers: 3'];
 
   it.each([
-    [zookeeper, 'S3 create /a; crash S3', /^S2 leads.* \| “create \/a” got no answer, but it took effect\.$/],
-    [zookeeper, 'S3 create /a; crash S3; run serving; leader create /b', /^S2 leads epoch 2\. \| “create \/a” got no/],
+    [zookeeper, 'S3 create /a; crash S3', /^S2 leads\. Uncommitted write 1\.1 survives\. \| .* got no answer\.$/],
+    [
+      zookeeper,
+      'S3 create /a; crash S3; run serving; leader create /b',
+      /^Write 2\.1 is committed.* \| “create \/a” got no/,
+    ],
     [zookeeper, 'S3 create /a; crash S3; end; leader create /b', /^Write 2\.1 is committed/],
     [zookeeper, 'S3 create /a; end; crash S3', /^S2 leads epoch 2\. \| Both had the same log/],
     [zookeeper, 'S3 create /a; run committed; run 5ms; crash S3', /^S2 leads epoch 2\. \| [^“]*$/],
@@ -48,7 +53,7 @@ describe('the story of a fault', () => {
     [
       zookeeper,
       'S3 create /a; crash S3 S2; end; start S2',
-      /^S1 leads.* \| “create \/a” got no answer, but it took effect\./,
+      /^S1 leads\. Uncommitted write 1\.1 survives\. \| .* got no answer\./,
     ],
     [zookeeper, 'S3 create /a; end; wipe all', /^Alarm: “create \/a” was confirmed, but it is lost\./],
     [
@@ -58,7 +63,7 @@ describe('the story of a fault', () => {
     ],
     [raft, 'isolate S1; S1 set x 1; run 1s', /^S. leads.* \| “set x 1” still waits, but it cannot commit\. S. won/],
     [raft, 'isolate S1; S1 set x 1; run 1s; crash S1', /^S. leads.* \| “set x 1” got no answer, and it was dropped\.$/],
-    [raft, 'isolate S1; S1 set x 1; run 1s; heal', /^S. leads term \d\. \| S1 drops an entry/],
+    [raft, 'isolate S1; S1 set x 1; run 1s; heal', /^S. leads term \d\. \| “set x 1” was refused, and it was dropped/],
     [raft, 'isolate S2', /^S1 leads\. S2 reaches no majority\./],
     [
       multi,
@@ -71,17 +76,17 @@ describe('the story of a fault', () => {
     [
       'protocol: two-phase-commit',
       'C transfer 10; run 12ms; crash C; end; start C',
-      /^All three have aborted\. \| .* it was aborted\.$/,
+      /^All three have aborted\. \| C has no record.* The client got no answer\.$/,
     ],
     [
       'protocol: saga',
       'O order 1; run applied; crash O; end; start O',
-      /^Order 1 is cancelled\. \| .* was compensated\.$/,
+      /^Order 1 is cancelled\. \| O restarted halfway, so the stock was given back\. .* no answer\.$/,
     ],
     [
       'protocol: tcc',
       'O order 1; run tried; crash O; end; start O',
-      /^Order 1 is cancelled\. \| .* it was cancelled\.$/,
+      /^Order 1 is cancelled\. \| O restarted halfway.* no answer\.$/,
     ],
   ])('ends in %s after %s with %s', (setup, commands, expected) => {
     expect(headline(played(setup, commands))).toMatch(expected);
@@ -102,8 +107,9 @@ describe('the story of a fault', () => {
   });
 
   const sentences = {
-    tookEffect: /it took effect/,
-    dropped: /was (dropped|aborted|compensated|cancelled)|cannot commit/,
+    tookEffect: /it took effect|(survives|committed|completed)\. \| .*no answer/,
+    dropped:
+      /was (dropped|aborted|compensated|cancelled)|cannot commit|(lost|aborted|aborts|cancelled)\. \| .*no answer/,
     otherValue: /another value/,
     blocked: /blocked/,
     halfDone: /half done|waits? for/,
@@ -131,7 +137,9 @@ describe('the story of a fault', () => {
       const receipt = () => lastReceipts(currentTrace(getState()), getState().entry, 1)[0];
       const check = (): void => {
         const { says, because, tone } = headlineScene(getState()).claim;
-        const expected = isNews(receipt()) ? sentences[receipt().fate?.type ?? 'open'] : /^[^“]*$/;
+        const expected = isNews(receipt())
+          ? sentences[receipt().fate?.type ?? 'open']
+          : /^[^“]*(“.*” was (confirmed|refused), and.*)?$/;
         expect.soft(headline(getState()), `after ${steps} steps`).toMatch(expected);
         if (tone !== 'broken') expect(english(says)).not.toContain('“');
         expect(english(says).length).toBeLessThanOrEqual(56);
@@ -158,11 +166,22 @@ describe('the story of a fault', () => {
     expect(headlineScene(cluster.get()).claim.kind).toBe('standing');
   });
 
-  it('keeps its last sentence in a scenario, and outside Play', () => {
+  it('keeps one sentence while an old server deposes the leader of a forced list', async () => {
+    const cluster = liveCluster(
+      '---\nprotocol: raft\nservers: 3\n---\nrun settled\ncrash all\nstart S1 with voters S1\n',
+      entries.find(({ protocol }) => protocol.id === 'raft'),
+    );
+    cluster.get().command('start S2');
+    const kind = (state) => headlineScene(state).claim.kind;
+    expect(await cluster.watch(120, (state) => kind(state) === 'deposedAgain')).toBeLessThan(120);
+    expect(await cluster.watch(30, (state) => kind(state) !== 'deposedAgain')).toBe(30);
+  });
+
+  it('ends alike in a scenario, and keeps its last sentence outside Play', () => {
     const commands = 'S3 create /a; crash S3';
     const { getState } = clusterOf('servers: 3', `${commands}; run settled`);
     getState().toEnd();
-    for (const state of [getState(), { ...played('servers: 3', commands), isLive: false }])
-      expect(headline(state)).not.toContain('no answer');
+    expect(headline(getState())).toBe(headline(played('servers: 3', commands)));
+    expect(headline({ ...played('servers: 3', commands), isLive: false })).not.toContain('no answer');
   });
 });

@@ -5,9 +5,10 @@ import { createTranslator } from '../../src/engine/i18n/translator';
 import { engineVersion } from '../../src/engine/trace-formats/version';
 import { writeEvents } from '../../src/engine/trace-formats/write-events';
 import { writeFacts } from '../../src/engine/trace-formats/write-facts';
-import { storyOf } from '../../src/engine/trace-formats/write-story';
+import { storyOf, writeStory } from '../../src/engine/trace-formats/write-story';
 import { writeTrace } from '../../src/engine/trace-formats/write-trace';
 import { dialect } from '../../src/protocols/zookeeper/explain/dialect/dialect';
+import { savedPlay } from '../play/saved-play';
 import { runOf, runs, traceFile } from '../trace-formats/runs';
 import { entry, performanceOf } from './entry';
 
@@ -23,6 +24,14 @@ const errorsOf = (kind: keyof typeof validators, data: unknown) => {
   validators[kind](data);
   return validators[kind].errors ?? [];
 };
+
+it('a story ends with the conclusion, which is also its verdict', () => {
+  const { trace, entry, words } = savedPlay('commit-never-arrives');
+  const { verdict } = storyOf(trace, entry, { words, notes: [] });
+  expect(verdict).toEqual({ says: 'S4 leads epoch 2.', because: '“create /a” was confirmed, and it took effect.' });
+  const text = [...writeStory(trace, entry, { title: '', words, notes: [] })].join('');
+  expect(text.trim().split(/\n */).slice(-3)).toEqual(['Conclusion', verdict.says, verdict.because]);
+});
 
 describe.each(runs)('the run of %s', (_, trace) => {
   it('has facts that match the schema', () =>

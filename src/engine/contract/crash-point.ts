@@ -41,10 +41,6 @@ export interface CrashPoint<P extends ProtocolTypes = ProtocolTypes> {
   headlineValues?(past: Trace<P>): Facts;
   /** Tells the restart of the victim, if the story would not say what it finds on its disk. It gets the `name` of the victim. */
   readonly restartHeadline?: Sentence;
-  /** Why the client has its OK although the victim is dead. It gets the `name` too. */
-  readonly whyUnnoticed?: Sentence;
-  /** What the victim has found and done since its restart, for the end of the story. Null if it has not finished. */
-  recovery?(atFault: Progress<P>, now: Progress<P>, fate: Fate | null): Recovery | null;
   /** Neighbours in one phase have the same object. */
   readonly phase: CrashPhase;
   /** `die` cuts the power, which also loses the messages on their way. `cut` isolates the participant that Split would. */
@@ -82,11 +78,6 @@ export const allPoints = ({ points, followers }: CrashTable): readonly CrashPoin
 /** Whether the sequel of a point is another request, and not a repair. */
 export const needsNextRequest = (table: CrashTable, role: CrashRole): boolean =>
   table.needsNextRequest === true && role === 'leader';
-
-export interface Recovery {
-  readonly says: Sentence;
-  readonly because: Sentence;
-}
 
 export interface CrashPhase {
   readonly name: Sentence;

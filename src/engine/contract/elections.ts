@@ -9,6 +9,8 @@ export interface Elections<P extends ProtocolTypes> {
   readonly milestone: string;
   /** The kinds of claims that give way to that sentence. Any other one, such as the fate of a write, stays. */
   readonly replaces: readonly string[];
+  /** The kinds of claims that name the winner and the fate of a write. They stay, and get the reason for the win. */
+  readonly withFate?: readonly string[];
   /** The page asks only while all rules hold and the winner still leads. */
   result(past: Trace<P>, win: Win): ElectionResult;
 }

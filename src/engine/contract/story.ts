@@ -15,6 +15,7 @@ import type { MemberChanges } from './member-changes';
 import type { Forgetting } from './model';
 import type { Proof } from './proof';
 import type { Receipts } from './receipt';
+import type { Results } from './result';
 import type { Ring } from './ring';
 import type { Timeouts } from './timeouts';
 import type { TokenForm } from './token-form';
@@ -24,7 +25,7 @@ import type { VerbForm } from './verb-form';
  * How a protocol tells its runs, as plain data. The page draws it and knows no protocol. Everything here must be true at
  * the end of `past`, and must not need the future.
  */
-export interface Story<P extends ProtocolTypes> {
+export interface Story<P extends ProtocolTypes> extends Results<P> {
   /** Everything that is true now and worth saying. */
   claims(past: Past<P>): readonly Claim[];
   /** Which claims show while a run with this setup plays, and in which words. Without it, all do. */
@@ -35,10 +36,6 @@ export interface Story<P extends ProtocolTypes> {
   /** Who cannot go on until something is repaired. */
   waiting?(past: Past<P>): Waiting | null;
   readonly timeouts?: Timeouts<P>;
-  /** How the cluster stands while nobody waits, in a protocol without a lasting leader. */
-  standing?(past: Past<P>): Sentence | null;
-  /** The kinds of claims that tell a detail. After a fault, the page ends with how the cluster stands, and has them below that. */
-  readonly asides?: readonly string[];
   /** Return the same object while nothing changes, because the page calls this for every process and step. */
   place(process: Process<P>, world: World<P>): Place;
   /** Whom this process takes for its leader, coordinator or server, rightly or not. The page draws a wire between the two. */
@@ -118,6 +115,10 @@ export interface StorySentence extends Sentence {
   readonly listId?: string;
   /** Its form inside another sentence, which has more room than a card. */
   readonly quoteId?: string;
+  /** Its form without the prediction, for a run outside the protocol's assumptions. */
+  readonly factId?: string;
+  /** It tells harm in words that no later act can make false. */
+  readonly isLasting?: boolean;
 }
 
 export interface Claim<Kind extends string = string> {

@@ -66,13 +66,21 @@ describe('the last sentence', () => {
 
   it('says how the cluster stands after an act of the user, as the same object each time', () => {
     const { scenes, restingAt, end } = narrated(raft, followerDies, { hasActed: true });
-    expect(by('lastClaim', [restingAt(scenes.at(-1), end)])).toEqual([expect.stringContaining('leads')]);
+    expect(by('conclusionOf', [restingAt(scenes.at(-1), end)])).toEqual([expect.stringContaining('leads')]);
     expect(restingAt(scenes.at(-1), end)).toBe(restingAt(scenes.at(-1), end));
   });
 
-  it('stays as it is in a scenario', () => {
-    const { scenes, restingAt, end } = narrated(raft, followerDies);
-    expect(restingAt(scenes.at(-1), end)).toBe(scenes.at(-1));
+  it('is the same whoever has acted, and at both paces', () => {
+    const commands = 'run settled; leader set x 1; run settled; crash leader';
+    const [own, imported] = [narrated(raft, commands, { hasActed: true }), narrated(raft, commands)];
+    const { claim } = own.restingAt(own.scenes.at(-1), own.end);
+    expect(imported.restingAt(imported.scenes.at(-1), own.end).claim).toEqual(claim);
+    expect(own.restingAt(own.quick().keys.at(-1), own.end).claim).toEqual(claim);
+  });
+
+  it('is the closing note of a scenario', () => {
+    const { scenes, restingAt, end } = narrated(raft, `${followerDies}; run settled; note "Look here."`);
+    expect(t(restingAt(scenes.at(-1), end).claim.says)).toBe('Look here.');
   });
 });
 

@@ -1,6 +1,7 @@
 // The way from a trace to the headline, pass by pass. A scene names the last pass that has changed its words in `writtenBy`.
 import type { ProtocolEntry } from '../contract/entry';
 import { createTranslator } from '../i18n/translator';
+import { isByHand } from '../kernel/by-hand';
 import type { StepIndex } from '../kernel/ids';
 import { oncePer } from '../kernel/once-per';
 import { slice } from '../kernel/vector';
@@ -9,14 +10,12 @@ import { foresee } from '../runs/foresee';
 import { runUpTo } from '../runs/selectors';
 import { chaptersOf } from '../story/chapters';
 import { type Scene, type Telling, tell } from '../story/telling';
+import { conclusionOf } from './conclusion';
 import { withInvitation } from './invitation';
 import { keyScenes, keySentencesOf } from './key-scenes';
-import { lastClaim } from './last-claim';
 import type { NarratedRun, Narration, NarrationOptions, QuickRun } from './narration';
-import { noHarm } from './no-harm';
-import { notesToSay, withNotes } from './notes';
+import { isNote, notesToSay, withNotes } from './notes';
 import { openingScene } from './opening-scene';
-import { pointEnd } from './point-end';
 import { pointStory } from './point-story';
 import { quickRunWith } from './quick-run';
 import { readingAloud } from './reading-time';
@@ -33,7 +32,7 @@ export function narrate(trace: AnyTrace, entry: ProtocolEntry, options: Narratio
     reading: readingAloud(whole, telling, createTranslator(options.language)),
     opening: openingScene(trace, telling, options),
   };
-  const restingAt = oncePerStep((scene, step) => lastSentence(scene, step, { trace, telling }, entry, options));
+  const restingAt = oncePerStep((scene, step) => lastSentence(scene, step, trace, entry, options));
   let quick: QuickRun | undefined;
   return {
     everyStep,
@@ -80,21 +79,19 @@ function keySentences(
 function lastSentence(
   scene: Scene,
   step: StepIndex,
-  { trace, telling }: { readonly trace: AnyTrace; readonly telling: Telling },
+  trace: AnyTrace,
   entry: ProtocolEntry,
-  { hasActed, chosenRequest: chosen, language, point }: NarrationOptions,
+  { hasActed, chosenRequest, language }: NarrationOptions,
 ): Scene {
-  if (!hasActed || step < 0) return scene;
-  // 12. The newest claim is often a detail. After an act, the user wants to know who leads and why, and what their request came to.
+  const isScripted = isNote(scene.claim) || scene.writtenBy === 'withInvitation';
+  if (step < 0 || (isScripted && !hasActed)) return scene;
+  // 12. The newest claim is often a detail. The user wants to know how the run has ended, and why.
   const past = runUpTo(trace, step);
-  const claim = lastClaim({ past, entry, told: scene.claim, telling, chosen }, createTranslator(language));
-  // 13. At a calm moment, a disk can forget without harm. The user must not conclude that it always can.
-  const doubted = noHarm(claim, past, entry);
-  if (doubted !== claim) return { ...scene, claim: doubted, writtenBy: 'noHarm' };
-  // 14. A follower's death hardly shows, and its return is over in a moment.
-  const ending = point === null ? claim : pointEnd(claim, point, past);
-  if (ending !== claim) return { ...scene, claim: ending, writtenBy: 'pointEnd' };
-  return claim === scene.claim ? scene : { ...scene, claim, writtenBy: 'lastClaim' };
+  const claim = conclusionOf(past, entry, language, chosenRequest) ?? scene.claim;
+  // A run by hand only waits for the next choice, and the user must see what the last one has done.
+  if (isByHand(past.head.world) && claim.tone === 'plain') return scene;
+  const isSame = claim.says === scene.claim.says && claim.because === scene.claim.because;
+  return isSame ? scene : { ...scene, claim, writtenBy: 'conclusionOf' };
 }
 
 function oncePerStep(compute: Narration['restingAt']): Narration['restingAt'] {

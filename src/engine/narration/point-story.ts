@@ -1,4 +1,5 @@
 import { isShipped } from '../kernel/code';
+import type { StepIndex } from '../kernel/ids';
 import type { Facts } from '../kernel/protocol';
 import { at, toArray } from '../kernel/vector';
 import { nameIn } from '../kernel/world';
@@ -8,7 +9,6 @@ import { lengthOf, secondAt } from '../story/reading';
 import type { Telling } from '../story/telling';
 import type { KeyScene } from './key-scenes';
 import type { NarratedPoint, QuickRun } from './narration';
-import { restartStep } from './point-end';
 import { withElectionAt, withHeadline, withShortElection } from './point-keys';
 
 /** The whole run. That of the point ends with its fault. */
@@ -82,6 +82,13 @@ function withRestart(keys: readonly KeyScene[], played: NarratedPoint, trace: An
   const says = { ...point.restartHeadline, values: { name: nameIn(world, victim) } };
   const step = restartStep(played, trace);
   return keys.map((key) => (key.step === step ? withHeadline(key, says) : key));
+}
+
+/** The step at which the victim restarts. Null if the user has done anything but start processes since the fault. */
+function restartStep({ trace, victim }: NarratedPoint, past: AnyTrace): StepIndex | null {
+  const later = toArray(past.interventions, trace.interventions.length);
+  if (later.some(({ act }) => act.type !== 'start')) return null;
+  return later.find(({ act }) => act.type === 'start' && act.process === victim)?.step ?? null;
 }
 
 function withElection(keys: readonly KeyScene[], { trace, start }: NarratedPoint, run: ToldTrace): readonly KeyScene[] {

@@ -13,9 +13,10 @@ type AnyPast = Past<ProtocolTypes>;
 
 type ActTest = (act: Act<ProtocolTypes>, timing: Timing) => boolean;
 
-const isRepair: ActTest = ({ type }) => type === 'start' || type === 'resume' || type === 'heal';
+export const isRepair = ({ type }: Act<ProtocolTypes>): boolean =>
+  type === 'start' || type === 'resume' || type === 'heal';
 
-export const isFaultOrRepair: ActTest = (act, timing) => isFault(act, timing) || isRepair(act, timing);
+export const isFaultOrRepair: ActTest = (act, timing) => isFault(act, timing) || isRepair(act);
 
 /** How far it looks back. Each act and each request can cost a replay. */
 const most = { acts: 40, requests: 20 };
@@ -52,20 +53,22 @@ export function interruptedRequests(past: AnyPast, entry: ProtocolEntry): readon
 export const isOpen = ({ fate, heard }: Receipt): boolean =>
   fate === null ? heard === 'waiting' || heard === 'noAnswer' : fate.type === 'blocked' || fate.type === 'halfDone';
 
-const rests = new WeakMap<object, AnyPast>();
+const rests = new WeakMap<object, AnyPast | null>();
 
-/** The run before the last act that found it at rest. Acts in a row count as one. */
-function lastRest(past: AnyPast, { dialect }: ProtocolEntry): AnyPast {
+/** The run before the last act that found it at rest, and of which `isMeant` holds. Acts in a row count as one. */
+export function lastRest(past: AnyPast, { dialect }: ProtocolEntry, isMeant = (_: AnyPast) => true): AnyPast {
   const { interventions, steps } = past;
-  const acts = toArray(interventions, Math.max(0, interventions.length - most.acts)).reverse();
-  const key = acts[0] ?? past;
-  let rest = rests.get(key);
-  if (rest !== undefined) return rest;
-  for (const { step } of acts) {
-    if (at(steps, step - 1)?.occurrence.type === 'act') continue;
-    rest = rewind(past, step - 1, { world: worldAt(past, step - 1), ghost: null });
-    if (dialect.isSettled(rest) || dialect.retriesInVain?.(rest)) break;
+  const acts = toArray(interventions, Math.max(0, interventions.length - most.acts)).filter(
+    ({ step }) => at(steps, step - 1)?.occurrence.type !== 'act',
+  );
+  const runBefore = (step: number): AnyPast => rewind(past, step - 1, { world: worldAt(past, step - 1), ghost: null });
+  for (const done of acts.toReversed()) {
+    if (!rests.has(done)) {
+      const before = runBefore(done.step);
+      rests.set(done, dialect.isSettled(before) || dialect.retriesInVain?.(before) ? before : null);
+    }
+    const rest = rests.get(done);
+    if (rest && isMeant(rest)) return rest;
   }
-  rests.set(key, rest ?? past);
-  return rest ?? past;
+  return acts[0] === undefined ? past : runBefore(acts[0].step);
 }

@@ -51,9 +51,7 @@ export type NarrationPass =
   | 'tabOpening'
   | 'withInvitation'
   | 'pointStory'
-  | 'noHarm'
-  | 'pointEnd'
-  | 'lastClaim';
+  | 'conclusionOf';
 export interface Lane {
   readonly id: ProcessId;
   readonly spans: Vector<Span>;

@@ -1,14 +1,16 @@
+import type { ProtocolEntry } from '../contract/entry';
+import type { Claim } from '../contract/story';
+import { preferredLanguage } from '../i18n/languages';
+import type { Translate } from '../i18n/translator';
 import type { Instant } from '../kernel/ids';
-import type { ProtocolTypes } from '../kernel/protocol';
 import { rewind } from '../kernel/run';
-import type { Sentence } from '../kernel/sentence';
-import type { Trace } from '../kernel/trace';
-import { last, slice, vectorOf } from '../kernel/vector';
+import { slice, vectorOf } from '../kernel/vector';
+import { conclusionOf } from '../narration/conclusion';
 import { type SaidNote, withNotes } from '../narration/notes';
 import { withoutHandling } from '../narration/without-handling';
+import type { AnyTrace } from '../runs/any-trace';
 import { chaptersOf } from '../story/chapters';
 import { type Telling, tell } from '../story/telling';
-import type { Describer } from './entry';
 import { clipped, wholeRun } from './step-range';
 import type { WriteOptions } from './write-options';
 import { writtenOut } from './written-out';
@@ -21,7 +23,7 @@ export interface StoryFile {
     readonly to: Instant;
     readonly claims: readonly (Said & { readonly at: Instant; readonly step: number })[];
   }[];
-  /** What is true at the end. Null if the run still goes on. */
+  /** The conclusion. Null if the run still goes on. */
   readonly verdict: Said | null;
 }
 interface Said {
@@ -29,19 +31,16 @@ interface Said {
   readonly because: string | null;
 }
 
-type Options = Pick<WriteOptions, 'words' | 'title' | 'range'> & { readonly notes: readonly SaidNote[] };
+type Options = Pick<WriteOptions, 'words' | 'language' | 'title' | 'range'> & { readonly notes: readonly SaidNote[] };
 
-export function storyOf<P extends ProtocolTypes>(
-  trace: Trace<P>,
-  { story, dialect }: Describer<P>,
-  { words, notes, range = wholeRun }: Omit<Options, 'title'>,
+export function storyOf(
+  trace: AnyTrace,
+  entry: ProtocolEntry,
+  options: Omit<Options, 'title'>,
   abridge: (telling: Telling) => Telling = (telling) => telling,
 ): StoryFile {
-  const say = ({ id, values }: Sentence): string => words(id, values);
-  const said = ({ says, because }: { says: Sentence; because: Sentence | null }): Said => ({
-    says: say(writtenOut(says)),
-    because: because === null ? null : say(because),
-  });
+  const { words, notes, range = wholeRun } = options;
+  const { story, dialect } = entry;
   const { from, to } = clipped(trace, range);
   const shown = rewind(trace, to);
   const told = withNotes(
@@ -51,25 +50,35 @@ export function storyOf<P extends ProtocolTypes>(
   const scenes = vectorOf([...slice(abridge(told).scenes)].filter(({ step }) => step >= from || from === 0));
   const chapters = chaptersOf(scenes);
   const end = shown.head.world.now;
-  const final = last(scenes);
   return {
     chapters: chapters.map(({ title, scenes }, i) => ({
-      title: title === null ? '' : say(title),
+      title: title === null ? '' : words(title),
       from: scenes[0]?.at ?? end,
       to: chapters[i + 1]?.scenes[0]?.at ?? end,
-      claims: scenes.map(({ at, step, claim }) => ({ at, step: Math.max(0, step), ...said(claim) })),
+      claims: scenes.map(({ at, step, claim }) => ({ at, step: Math.max(0, step), ...linesOf(claim, words) })),
     })),
-    verdict: final !== undefined && dialect.isSettled(shown) ? said(final.claim) : null,
+    verdict: scenes.length > 0 && dialect.isSettled(shown) ? conclusionIn(trace, entry, options) : null,
   };
 }
 
-/** The story as text: a heading for each chapter, then each claim with its time and its reason. */
-export function* writeStory<P extends ProtocolTypes>(
-  trace: Trace<P>,
-  describer: Describer<P>,
-  options: Options,
-): Generator<string> {
-  const { chapters } = storyOf(trace, describer, options, withoutHandling);
+const linesOf = ({ says, because }: Claim, words: Translate): Said => ({
+  says: words(writtenOut(says)),
+  because: because === null ? null : words(because),
+});
+
+/** The conclusion at the end of the range. */
+function conclusionIn(
+  trace: AnyTrace,
+  entry: ProtocolEntry,
+  { words, language, range = wholeRun }: Omit<Options, 'title'>,
+): Said | null {
+  const claim = conclusionOf(rewind(trace, clipped(trace, range).to), entry, preferredLanguage([language ?? '']));
+  return claim && linesOf(claim, words);
+}
+
+/** The story as text: a heading for each chapter, then each claim with its time and its reason. It ends with the conclusion. */
+export function* writeStory(trace: AnyTrace, entry: ProtocolEntry, options: Options): Generator<string> {
+  const { chapters, verdict } = storyOf(trace, entry, options, withoutHandling);
   yield `${options.title}\n`;
   for (const { title, from, to, claims } of chapters) {
     yield `\n${title}${title === '' ? '' : '  '}(${time(from)} - ${time(to)} ms)\n`;
@@ -78,6 +87,11 @@ export function* writeStory<P extends ProtocolTypes>(
       if (because !== null) yield `${' '.repeat(14)}${because}\n`;
     }
   }
+  const newest = chapters.at(-1)?.claims.at(-1);
+  const conclusion = newest && (verdict ?? conclusionIn(trace, entry, options));
+  if (!conclusion || (conclusion.says === newest.says && conclusion.because === newest.because)) return;
+  yield `\n${options.words('story.conclusion')}\n`;
+  for (const line of [conclusion.says, conclusion.because]) if (line !== null) yield `${' '.repeat(14)}${line}\n`;
 }
 
 const time = (microseconds: number): string => (microseconds / 1000).toFixed(3);

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { entries } from '../../../src/cli/entries';
 import { createTranslator } from '../../../src/engine/i18n/translator';
 import { toArray } from '../../../src/engine/kernel/vector';
-import { lastClaim } from '../../../src/engine/narration/last-claim';
+import { conclusionOf } from '../../../src/engine/narration/conclusion';
 import { perform } from '../../../src/engine/scenario/play';
 import { readScript } from '../../../src/engine/scenario/read-script';
 import { tell } from '../../../src/engine/story/telling';
@@ -117,10 +117,10 @@ describe('the story', () => {
   });
 
   it('tells two requests with the same name apart in its last line', () => {
-    const { trace: past, entry, claims } = runOf('same-name');
-    expect(
-      lineOf(lastClaim({ past, entry, told: claims.at(-1), telling: tell(past, entry.story), chosen: null }, words)),
-    ).toContain('The earlier “create /note-” got no answer, but it took effect.');
+    const { trace, entry } = runOf('same-name');
+    expect(lineOf(conclusionOf(trace, entry, 'en'))).toContain(
+      'The earlier “create /note-” got no answer, but it took effect.',
+    );
   });
 });
 

@@ -10,6 +10,7 @@ import { stillClock } from '../../../src/state/player/player-fixture';
 import { sourceOf } from '../../../src/state/player/source-fixture';
 import { tabSources } from '../network-fixture';
 import { anyPlay } from './any-play';
+import { faultsOfConclusion } from './conclusion';
 import { forced } from './forced';
 import { forgotten } from './forgotten';
 import { foreseen } from './hindsight';
@@ -27,19 +28,26 @@ const seeds = Array.from({ length: last - first + 1 }, (_, i) => first + i);
 describe('random plays', () => {
   const drawn = new Set();
 
-  it.each(tabSources)('of $id have no false sentence', { timeout: 30_000 * seeds.length }, async (tabRun) => {
-    const problems = [];
-    for (const seed of seeds) {
-      const state = (await anyPlay(tabRun, seed)).getState();
-      const { setup, interventions } = currentTrace(state);
-      const [network, usual] = [networkOf({ entry: state.entry, setup }), presetNetwork(state.entry, 'data-centre')];
-      for (const { act } of toArray(interventions)) drawn.add(act.type);
-      for (const key in network)
-        if (JSON.stringify(network[key]) !== JSON.stringify(usual[key])) drawn.add(`network.${key}`);
-      problems.push(...falseSentences(toldSentences(state), judges).map((each) => `seed ${seed}, ${each}`));
-    }
-    expect(problems).toEqual([]);
-  });
+  it.each(tabSources)(
+    'of $id have no false sentence, and a true conclusion',
+    { timeout: 30_000 * seeds.length },
+    async (tabRun) => {
+      const problems = [];
+      for (const seed of seeds) {
+        const state = (await anyPlay(tabRun, seed)).getState();
+        const { setup, interventions } = currentTrace(state);
+        const [network, usual] = [networkOf({ entry: state.entry, setup }), presetNetwork(state.entry, 'data-centre')];
+        for (const { act } of toArray(interventions)) drawn.add(act.type);
+        for (const key in network)
+          if (JSON.stringify(network[key]) !== JSON.stringify(usual[key])) drawn.add(`network.${key}`);
+        const faults = faultsOfConclusion(currentTrace(state), state.entry);
+        problems.push(
+          ...[...falseSentences(toldSentences(state), judges), ...faults].map((each) => `seed ${seed}, ${each}`),
+        );
+      }
+      expect(problems).toEqual([]);
+    },
+  );
 
   it('have drawn every type of act, and changed every field of the network', () => {
     const fields = Object.keys(presetNetwork(entries[0], 'data-centre')).map((key) => `network.${key}`);

@@ -33,8 +33,8 @@ export function toldSentences(state) {
     }));
 }
 
-const sentencesIn = ({ says, because }) =>
-  [says, because].flatMap((each) => (each ? [each, ...Object.values(each.parts ?? {})] : []));
+export const sentencesIn = ({ says, because }) => [says, because].flatMap(withParts);
+const withParts = (sentence) => (sentence ? [sentence, ...Object.values(sentence.parts ?? {}).flatMap(withParts)] : []);
 
 /** The sentences that their judges reject. A judge returns true, or else what it has found. */
 export const falseSentences = (sentences, judges) =>

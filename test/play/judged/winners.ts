@@ -15,7 +15,9 @@ const ofWin =
   (judge) =>
   (past, values, { claim }) => {
     const [win, before] = winsIn(past).reverse();
-    if (win.process !== idOf(past, claim.says.values.name)) return 'another server has won';
+    // Below the fate of a request, the winner comes first in the line.
+    const { name } = (claim.kind === 'fate' ? claim.because.parts.first : claim.says).values;
+    if (win.process !== idOf(past, name)) return 'another server has won';
     const steps = [...slice(past.steps, before?.step ?? 0, win.step + 1)];
     return judge({ past, win, steps, rival: idOf(past, values.rival) }, values);
   };

@@ -1,19 +1,10 @@
-import type {
-  CrashPhase,
-  CrashPoint,
-  CrashTable,
-  MemberState,
-  Progress,
-  Recovery,
-} from '../../../engine/contract/crash-point';
-import type { Facts } from '../../../engine/kernel/protocol';
-import { actorOf } from '../../../engine/kernel/run';
-import { nameIn, processOf } from '../../../engine/kernel/world';
+import type { CrashPhase, CrashPoint, CrashTable, MemberState, Progress } from '../../../engine/contract/crash-point';
+import { processOf } from '../../../engine/kernel/world';
 import { reached, received, sentBy, sentTo } from '../../shared/crash-points/progress';
 import { receivers } from '../../shared/crash-points/receivers';
 import type { TransactionId } from '../model/messages';
 import { type CommitProcess, isBlocked, isParticipant, stableOf } from '../model/processes';
-import { decisionIn, hasRecord, type LogRecord } from '../model/records';
+import { decisionIn, hasRecord } from '../model/records';
 import type { AtomicCommit } from '../model/state';
 import { say } from './story/parts';
 
@@ -128,10 +119,9 @@ function participantPoints(
   question: 'QUERY-TO-COMMIT' | 'CanCommit',
   decided: CrashPhase,
 ): readonly CrashPoint<AtomicCommit>[] {
-  const common: Pick<CrashPoint<AtomicCommit>, 'fault' | 'victim' | 'recovery'> = {
+  const common: Pick<CrashPoint<AtomicCommit>, 'fault' | 'victim'> = {
     fault: 'crash',
     victim: (now) => receivers(now, now.world.setup.config.participants).at(-1) ?? null,
-    recovery,
   };
   return [
     {
@@ -163,21 +153,6 @@ function participantPoints(
       when: hasLoggedCommit,
     },
   ];
-}
-
-function recovery(atFault: Now, now: Now): Recovery | null {
-  const tx = transactionOf(now);
-  const logIn = ({ world, victim }: Now): readonly LogRecord[] => processOf(world, victim)?.disk.stable.log ?? [];
-  const told = (id: string, values: Facts = {}): Recovery => ({
-    says: say(`point.${id}`, { name: nameIn(now.world, now.victim), ...values }),
-    because: say(`point.${id}.because`),
-  });
-  if (decisionIn(logIn(atFault), tx) === 'commit') return told('foundCommit');
-  if (!hasRecord(logIn(atFault), tx, 'redo')) return told('foundNoYes');
-  const decision = decisionIn(logIn(now), tx);
-  const steps = now.steps.slice(atFault.steps.length).filter((step) => actorOf(step) === now.victim);
-  const asked = sentTo<AtomicCommit>({ steps }, 'DECISION-REQUEST');
-  return decision === null || asked.length === 0 ? null : told('foundYes', { decision, asked: asked.length });
 }
 
 /** Without a write before the vote, there is no moment between the question and its answer. */

@@ -19,6 +19,7 @@ import { keySentences } from './key-sentences';
 import { portrait } from './portrait';
 import { receipts } from './receipts';
 import { remedy } from './remedy';
+import { result } from './result';
 import { diskOf, say, writeRequest } from './situation';
 
 export const story: Story<Shop> = {
@@ -39,6 +40,11 @@ export const story: Story<Shop> = {
     const order = last(diskOf(world, orderService).orders);
     const isAsked = order !== undefined && last(world.requests)?.request.type === 'order';
     return isAsked ? say('story.outcome', { order: order.id, status: order.status }) : null;
+  },
+  result,
+  harm(past) {
+    const [present] = alarms(past);
+    return present ? { says: present.says, because: null } : null;
   },
   standing({ head: { world } }) {
     // A frozen service has not saved the orders that wait for it.

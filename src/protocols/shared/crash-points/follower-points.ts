@@ -1,14 +1,14 @@
-import type { CrashPoint, Progress, Recovery } from '../../../engine/contract/crash-point';
+import type { CrashPoint, Progress } from '../../../engine/contract/crash-point';
 import type { ProcessId } from '../../../engine/kernel/ids';
-import type { Facts, ProtocolTypes } from '../../../engine/kernel/protocol';
+import type { ProtocolTypes } from '../../../engine/kernel/protocol';
 import { actorOf } from '../../../engine/kernel/run';
 import type { Sentence } from '../../../engine/kernel/sentence';
-import { nameIn, processOf } from '../../../engine/kernel/world';
+import { processOf } from '../../../engine/kernel/world';
 import { sentBy } from './progress';
 import { receivers } from './receivers';
 import type { Replication } from './replication';
 
-const say = (id: string, values: Facts = {}): Sentence => ({ id: `story.point.${id}`, values });
+const say = (id: string): Sentence => ({ id: `story.point.${id}`, values: {} });
 
 /** The moments at which a follower of a replicated log dies. They cut the power: after a mere crash, its answer would still arrive. */
 export function followerPoints<P extends ProtocolTypes>(log: Replication<P>): readonly CrashPoint<P>[] {
@@ -20,19 +20,11 @@ export function followerPoints<P extends ProtocolTypes>(log: Replication<P>): re
     const writing = processOf(progress.world, progress.victim)?.disk.writing;
     return writing != null && log.hasWrite(writing.stable, progress);
   };
-  const common: Pick<CrashPoint<P>, 'fault' | 'victim' | 'delays' | 'whyUnnoticed' | 'recovery'> = {
+  const common: Pick<CrashPoint<P>, 'fault' | 'victim' | 'delays'> = {
     fault: 'die',
     victim: (progress) => firstReceiver(log, progress),
     // The leader must not commit before the fault.
     delays: ({ from, to }, progress) => to === progress.leader && hasSaved(progress, from),
-    whyUnnoticed: say('unnoticed'),
-    recovery(atFault, now, fate): Recovery | null {
-      const server = processOf(now.world, now.victim);
-      const hasIt = hasSaved(now, now.victim) || (server !== undefined && log.hasCompacted?.(server, now) === true);
-      if (fate?.type !== 'tookEffect' || !hasIt) return null;
-      const id = hasSaved(atFault, now.victim) ? 'keptWrite' : 'gotAgain';
-      return { says: say(id, { name: nameIn(now.world, now.victim) }), because: say(`${id}.because`) };
-    },
   };
   return [
     {

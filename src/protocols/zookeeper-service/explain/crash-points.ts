@@ -13,15 +13,9 @@ const ofServers = (progress: Omit<Progress<Service>, 'victim'>): Progress<ZooKee
     world: serversIn(progress.world),
   }) as unknown as Progress<ZooKeeper>;
 
-const amongServers = ({
-  headlineValues: _,
-  victim,
-  recovery,
-  ...point
-}: CrashPoint<ZooKeeper>): CrashPoint<Service> => ({
+const amongServers = ({ headlineValues: _, victim, ...point }: CrashPoint<ZooKeeper>): CrashPoint<Service> => ({
   ...point,
   ...(victim && { victim: (progress) => victim(ofServers(progress)) }),
-  recovery: (atFault, now, fate) => recovery?.(ofServers(atFault), ofServers(now), fate) ?? null,
   when: (progress) => point.when(ofServers(progress)),
   delays: (packet, progress) => point.delays?.(packet as unknown as InFlight<ZooKeeper>, ofServers(progress)) === true,
   sameAs: (world) => point.sameAs?.(serversIn(world)) ?? null,

@@ -43,7 +43,7 @@ describe('the headline at the quick pace', () => {
   it.each([
     [{}, 'elected'],
     [{ isCalm: true }, 'elected'],
-    [{ isOutcome: false }, 'standing'],
+    [{ isOutcome: false }, 'result'],
   ])('is a key sentence, and a whole one at the end (%o)', async (options, resting) => {
     const headlines = await watchHeadlines(afterKill(options));
     expect(formsOf(headlines)).toEqual(['act.crash', 'elected', `${resting}, because`]);
@@ -76,7 +76,7 @@ describe('the headline at the quick pace', () => {
 
   it('follows the same rule on the live copy', async () => {
     const headlines = await watchHeadlines(afterKill({ storySteps: 0 }));
-    expect(formsOf(headlines)).toEqual(['act.crash, because', 'act.crash', 'elected', 'elected, because']);
+    expect(formsOf(headlines)).toEqual(['act.crash, because', 'elected', 'elected, because']);
     expect(tooBrief(headlines)).toEqual([]);
   });
 });
@@ -89,7 +89,8 @@ describe('the clock of the player', () => {
       await slow.watch(0.1);
       slow.get().setExplaining(true);
       const headlines = await watchHeadlines(slow);
-      expect(headlines.map(({ kind }) => kind)).toEqual(kinds);
+      // It ends on the same sentence as at the quick pace.
+      expect(headlines.map(({ kind }) => kind)).toEqual([...kinds, 'elected']);
       expect(tooBrief(headlines)).toEqual([]);
       const explained = headlines.slice(0, -1).reduce((sum, { seconds }) => sum + seconds, 0);
       expect(await quick.watch(60, isAt('serves'))).toBeLessThan(0.6 * explained);

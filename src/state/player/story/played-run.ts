@@ -20,7 +20,10 @@ export function headlineScene(state: PlayerState): Scene | null {
   const exact = currentScene(state);
   if (exact === null) return null;
   const scene = playsQuickly(state) && !isByHand(worldAtPlayhead(state)) ? quickScene(exact, state) : exact;
-  return restsOn(scene, state) ? narrationOf(state).restingAt(scene, state.step) : scene;
+  if (!restsOn(scene, state)) return scene;
+  // A key sentence of the story can cover the first sentences of its live copy, which have not come to an end.
+  const isCovering = state.life !== null && exact.step > state.life.storyEnd && !isAtEnd(state);
+  return narrationOf(state).restingAt(scene, isCovering ? state.life.storyEnd : state.step);
 }
 
 function quickScene(exact: Scene, state: PlayerState): Scene {

@@ -61,6 +61,7 @@ export async function makeFile(kind: ExportKind, settings: ExportSettings, sourc
       : {
           title: state.title,
           words: t,
+          language: state.language,
           range: isWhole ? undefined : range,
           annotator: kind === 'mermaid' ? await state.entry.annotator?.() : undefined,
         };

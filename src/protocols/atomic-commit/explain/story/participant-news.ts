@@ -157,8 +157,8 @@ const isAboutToAbort = ({ head: { world } }: CommitPast, { tx }: Course, id: Pro
 export const lateResult = (past: CommitPast, course: Course): Claim | null =>
   unaskedIn(past, course, 'aborted').length > 0 ? finish(past, course) : null;
 
-/** Whether no running participant is left without a decision. */
-function finish(past: CommitPast, course: Course): Claim | null {
+/** The result of a transaction. Null while a running participant is left without a decision. */
+export function finish(past: CommitPast, course: Course): Claim | null {
   const { world } = past.head;
   const { config } = past.setup;
   const { participants, coordinator } = config;

@@ -20,6 +20,7 @@ import { say } from './parts';
 import { period } from './period';
 import { place } from './place';
 import { receipts } from './receipts';
+import { harm, result } from './result';
 import { blockedClaims, idleClaim, readerClaims } from './standing';
 import { tallies } from './tallies';
 import { tokens } from './tokens';
@@ -39,6 +40,8 @@ export const story: Story<AtomicCommit> = {
   tallies,
   period,
   outcome,
+  result,
+  harm,
   standing: ({ head: { world } }) =>
     world.processes.some((each) => isBlocked(world, each)) ? null : general('story.end.noneBlocked', {}),
   asides: [

@@ -15,6 +15,7 @@ import { face, ring } from './face';
 import { isInDoubt, stableOf } from './group';
 import { decisionToken, place } from './place';
 import { receipts } from './receipts';
+import { result } from './result';
 import { tallies } from './tallies';
 
 /** Their marks are words already. */
@@ -44,6 +45,7 @@ const plain: Story<PaxosCommit> = {
     head.world.processes.some((each) => isRunning(each) && isInDoubt(each))
       ? null
       : general('story.end.noneBlocked', {}),
+  result,
   asides: ['commits', 'undoes', 'abortsUnasked', 'reads'],
   outcome({ head: { world }, milestones }) {
     if (!hasBegun(world)) return null;

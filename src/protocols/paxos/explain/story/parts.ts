@@ -108,6 +108,9 @@ export function firstToLearn<P extends ProtocolTypes>(
   return claimOf('learned', process, { ...facts, name: nameIn(past, process) }, { because, ...more });
 }
 
+/** The sentences of these properties say what a process believes. The others say what was chosen, proposed or decided. */
+const aboutServers = ['learned-is-chosen', 'same-log'];
+
 /** The first broken property. Two chosen values matter most, so they replace the warning that came before. */
 export function brokenClaims<P extends ProtocolTypes>(
   past: Past<P>,
@@ -129,8 +132,9 @@ export function brokenClaims<P extends ProtocolTypes>(
     ...(opposed && { opposed: nameIn(past, opposed.process) }),
     name: nameIn(past, process),
   };
+  const isLasting = !aboutServers.includes(found.invariant);
   return [
-    claim('broken', say(`broken.${found.invariant}`, values), alarm, {
+    claim('broken', { ...say(`broken.${found.invariant}`, values), isLasting }, alarm, {
       actor: process ?? null,
       because:
         ownReason(found.invariant, values) ??

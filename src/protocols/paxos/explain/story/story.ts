@@ -20,6 +20,7 @@ import { ballotToken, proposalToken, say, token } from './parts';
 import { canSucceed, place } from './place';
 import { proposeVerb } from './propose-verb';
 import { receipts } from './receipts';
+import { result } from './result';
 import { tallies } from './tallies';
 
 /** Whether a proposal has an answer, or an acceptor is saving it. Otherwise its proposer only waits for its timer. */
@@ -64,6 +65,7 @@ export const plainStory: Story<Paxos> = {
   },
   outcome,
   standing: outcome,
+  result,
   period(world) {
     const ballots = world.processes.map((process) =>
       Math.max(process.disk.stable.promised, contextOf(process)?.proposer.ballot ?? 0),

@@ -41,8 +41,7 @@ const protects: Readonly<Record<string, readonly SafetyRule[]>> = {
 type Broken = Violation & { readonly step: StepIndex };
 
 /** The first broken property. But if a committed entry is lost or replaced, that matters more. */
-export function brokenClaim(past: Past<Raft>): Claim | null {
-  const all = newlyBroken(past);
+export function brokenClaim(past: Past<Raft>, all: readonly Broken[] = newlyBroken(past)): Claim | null {
   const lost = all.find((each) => each.invariant === 'state-machine-safety' && fateOf(past, each) !== null);
   const found = lost ?? all[0];
   if (found === undefined) return null;
@@ -72,7 +71,9 @@ export function brokenClaim(past: Past<Raft>): Claim | null {
     lostDisk(past) ??
     unlessOff(past, cause, { clock: clockOf(past, process as ProcessId) });
   const actor = typeof process === 'number' ? (process as ProcessId) : null;
-  return claim('broken', say(`broken.${(lost && fateOf(past, lost)) ?? found.invariant}`, values), alarm, {
+  const isLasting = lost !== undefined || found.invariant === 'election-safety';
+  const says = { ...say(`broken.${(lost && fateOf(past, lost)) ?? found.invariant}`, values), isLasting };
+  return claim('broken', says, alarm, {
     actor,
     ...(isNamed && { entries: past.setup.processes.map(({ id }) => entryOn(id, entry)) }),
     ...{ because, tone: 'broken', about: about(process as ProcessId) },

@@ -9,6 +9,7 @@ import { about } from '../../../shared/story';
 import { lastIndex } from '../../model/log';
 import type { Raft } from '../../model/state';
 import { brokenClaim } from './broken-claim';
+import { deposedAgain } from './deposed-again';
 import { despiteForce } from './forced-list';
 import { despiteLosses } from './forgotten';
 import type { Claim } from './kinds';
@@ -27,7 +28,7 @@ export function claims(past: Past<Raft>): readonly Claim[] {
   const isAct = news !== null && at(past.steps, news.step)?.occurrence.type === 'act';
   const rest =
     isAct && overviewOf(past.head.world).leader === null ? { ...standing(past.head.world), weight: 0 } : null;
-  return [brokenClaim(past), told, ...situation(past), rest]
+  return [brokenClaim(past), told, ...situation(past), deposedAgain(past), rest]
     .flatMap((each) => (each && despiteLosses(past, each)) ?? [])
     .flatMap((each) => despiteForce(past.head.world, each) ?? []);
 }

@@ -17,6 +17,7 @@ const replaces: readonly ClaimKind[] = [
   'firstEntry',
   'committed',
   'older',
+  'lostWrites',
   'caughtUp',
   'followsAgain',
   'stepsDown',

@@ -10,7 +10,12 @@ import { leaders, membersOf, stateOf, termOf } from '../cluster';
 import { canAnyWin, canCommit, isDeaf, isUp, overviewOf } from './overview';
 import { timeouts } from './timeouts';
 
-export const faults: Faults<Raft> = { waitIn, timeouts, explains: ['tooFew', 'noSide', 'campaigns', 'again'] };
+export const faults: Faults<Raft> = {
+  waitIn,
+  timeouts,
+  explains: ['tooFew', 'noSide', 'campaigns', 'again'],
+  keeps: ['deposedAgain'],
+};
 
 /** A leader in a minority, or else the voters that reach no majority. */
 function waitIn(world: World<Raft>): Wait | null {

@@ -14,6 +14,7 @@ export const claimKinds = [
   'again',
   'keepFailing',
   'keepsAsking',
+  'deposedAgain',
   'rivals',
   'removed',
   'asksFirst',

@@ -1,15 +1,19 @@
+import { asEarlier } from '../../../../engine/contract/result';
 import type { OwnVerb, Story } from '../../../../engine/contract/story';
 import { wordTerm } from '../../../../engine/contract/word-term';
+import { toArray } from '../../../../engine/kernel/vector';
 import { isRunning, nameIn, processOf } from '../../../../engine/kernel/world';
 import { leadOf } from '../../model/lead';
 import { everyone, isVoter } from '../../model/members';
 import type { Raft } from '../../model/state';
 import { stateOf } from '../cluster';
+import { brokenClaim } from './broken-claim';
 import { buttons, newValue } from './buttons';
 import { claims } from './claims';
 import { elections } from './elections';
 import { face, isGone, ring, stoppedFace } from './face';
 import { fields } from './fields';
+import { twoClusters } from './forced-list';
 import { electionPart, keySentences } from './key-sentences';
 import { logs } from './logs';
 import { members as memberChanges, takesChange } from './member-changes';
@@ -34,6 +38,11 @@ export const story: Story<Raft> = {
   fields,
   electionPart,
   elections,
+  harm(past) {
+    const says = brokenClaim(past, toArray(past.violations))?.says;
+    const present = twoClusters(past.head.world)?.says ?? (says && (says.isLasting ? says : asEarlier(says)));
+    return present ? { says: present, because: null } : null;
+  },
   keySentences: () => keySentences,
   asides: [
     'campaigns',

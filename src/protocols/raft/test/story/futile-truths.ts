@@ -27,6 +27,15 @@ export const futileTruths: Readonly<Record<string, Truth>> = {
       (all) => all.length > 0 && 2 * gone.filter((each) => all.includes(each.id)).length >= all.length,
     );
   }),
+  'raft.story.claim.deposedAgain': (moment) => milestones(moment, 'steppedDown').length > 1,
+  'raft.story.because.deposedAgain': (moment, { name }) => {
+    const { world } = moment.past.head;
+    const { voters, outgoing } = membersNow(world, milestones(moment, 'leaderElected').at(-1)?.process);
+    const id = named(world, name)?.id;
+    return (
+      ![...voters, ...outgoing].includes(id) && milestones(moment, 'campaigned').some(({ process }) => process === id)
+    );
+  },
   'raft.story.claim.keepFailing': (moment) => {
     const { world } = moment.past.head;
     const tried = milestones(moment, 'campaigned');

@@ -37,6 +37,7 @@ export const story: Story<Service> = {
   electionPart,
   elections: {
     milestone: elections.milestone,
+    withFate: elections.withFate ?? [],
     replaces: [...elections.replaces, 'serving', 'rejoins', 'connected.again'],
     result: (past, win) => electionResult(serversIn(worldAt(past, win.step)), win),
   },

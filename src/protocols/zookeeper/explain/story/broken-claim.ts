@@ -33,6 +33,15 @@ const knownBug: Sentence = { id: 'zookeeper.rule.kept-after-truncation', values:
 const hadData = (world: World<ZooKeeper>, id: ProcessId): boolean =>
   (processOf(world, id)?.disk.stable.acceptedEpoch ?? 0) > 0;
 
+/** The sentences of these invariants tell what has happened, and not how a server stands. */
+const aboutPast = [
+  'one-leader-at-a-time',
+  'one-leader-per-epoch',
+  'leader-completeness',
+  'committed-log-durability',
+  'nothing-impossible',
+];
+
 const told = new WeakMap<Broken, Claim<'broken'>>();
 
 /** The first broken invariant, with the two facts that contradict each other. But a lost write matters more. */
@@ -56,7 +65,8 @@ function tell(past: Past<ZooKeeper>, broken: Broken): Claim<'broken'> {
     const zxid = typeof value === 'string' ? parseZxid(value) : null;
     return [key, zxid === null ? value : shortZxid(zxid)];
   });
-  return claim('broken', say(`broken.${invariant}`, Object.fromEntries(values)), alarm, {
+  const says = { ...say(`broken.${invariant}`, Object.fromEntries(values)), isLasting: aboutPast.includes(invariant) };
+  return claim('broken', says, alarm, {
     // There, a follower shows the fault, but the sentence is about its leader.
     actor: invariant === 'primary-integrity' ? (facts.leader as ProcessId) : (ids[0] ?? null),
     ...{ because: causeOf(past, broken) ?? say('because.broken', { invariant }), tone: 'broken' },

@@ -29,6 +29,7 @@ const replaces: readonly ClaimKind[] = [
 export const elections: Elections<ZooKeeper> = {
   milestone: 'serving',
   replaces,
+  withFate: ['survives', 'lost'] satisfies ClaimKind[],
   result: (past, win) => electionResult(worldAt(past, win.step), win),
 };
 

@@ -238,7 +238,9 @@ function safetyClaim(world: World<ZooKeeper>, zxid: Zxid): Claim {
   const counted = { ...values, have: have.length, ...withoutObservers(config) };
   return claimOf(isSafe ? 'committed' : 'unsafe', null, isSafe ? values : counted, {
     because: isSafe ? whyCommitted(world, zxid) : (ruleOff(rulesOff) ?? say('because.unsafe')),
-    ...(!isSafe && { zxid }),
+    ...(isSafe
+      ? { says: { ...say('claim.committed', values), factId: 'zookeeper.story.claim.onlyCommitted' } }
+      : { zxid }),
     about: about(...config.voters),
     terms: [say('term.zxid'), ...(isSafe ? whatMayFail(world) : [])],
   });

@@ -78,7 +78,7 @@ it.each([
     'a write was interrupted',
     'S5 create /a; run until S1 receives PROPOSAL',
     'crash S5',
-    'S4 leads. Uncommitted write 1.1 survives. | “create /a” got no answer, but it took effect.',
+    'S4 leads. Uncommitted write 1.1 survives. | All four had the same log, so the largest id won. The client got no answer.',
   ],
   [
     'the last act has caused no election',

@@ -1,0 +1,98 @@
+import { type Forgetting, wholeDisk } from '../../contract/model';
+import type { Receipt } from '../../contract/receipt';
+import { asEarlier } from '../../contract/result';
+import { erasesDisk } from '../../kernel/act';
+import { isOutsideAssumptions } from '../../kernel/assumptions';
+import { isByHand } from '../../kernel/by-hand';
+import { isShipped } from '../../kernel/code';
+import type { ProcessId } from '../../kernel/ids';
+import type { Sentence } from '../../kernel/sentence';
+import { last, toArray } from '../../kernel/vector';
+import { nameIn, processOf } from '../../kernel/world';
+import type { AnyTrace } from '../../runs/any-trace';
+import { repairs } from '../../runs/repairs';
+import { byImportance, fateSentence, fatesSentence, isAlarm, withNamesakes } from '../../story/fate-sentences';
+import { isOpen } from '../../story/interrupted';
+import { lastReceipts } from '../../story/receipts';
+import type { Scene } from '../../story/telling';
+import { brokenAssumption } from './broken-assumption';
+import { type Ending, fitting, type Headline, joined, reworded, say } from './ending';
+
+/** The protocol's own alarm. After a later act, the harm in words that are still true, with the cause that the alarm gave. */
+export function brokenProperty(ending: Ending): Headline | null {
+  const { past, entry, words, lastClaim } = ending;
+  const violations = toArray(past.violations);
+  if (violations.length === 0) return lastClaim.tone === 'broken' ? { claim: lastClaim } : null;
+  const alarms = alarmsIn(ending);
+  const newest = alarms.at(-1);
+  if (newest?.claim === lastClaim && newest.step >= (last(past.interventions)?.step ?? -1)) return { claim: lastClaim };
+  const alarm = alarms.findLast((scene) => violations.some(({ step }) => step === scene.step)) ?? newest;
+  const harm = entry.story.harm?.(past) ?? null;
+  const says = harm?.says ?? (alarm?.claim.says.isLasting ? alarm.claim.says : alarm && asEarlier(alarm.claim.says));
+  const because = joined(fitting([...(alarm ? causeOf(alarm, ending) : []), harm?.because], words));
+  const claim = reworded(ending, 'broken', says ?? say('violated'), because);
+  return { claim: { ...claim, tone: 'broken', about: alarm?.claim.about ?? [], entries: undefined } };
+}
+
+/** Lighter claims have the tone `broken` only because they follow the harm. */
+function alarmsIn({ telling }: Ending): readonly Scene[] {
+  const broken = toArray(telling.scenes).filter(({ claim }) => claim.tone === 'broken');
+  const heaviest = broken.reduce((most, { claim }) => Math.max(most, claim.weight), 0);
+  return broken.filter(({ claim }) => claim.weight === heaviest);
+}
+
+/** The reason of an alarm after a forced list says who has a majority, which any act can change. */
+function causeOf({ step, claim: { because } }: Scene, ending: Ending): readonly Sentence[] {
+  const isForced = toArray(ending.past.interventions).some(
+    (done) => done.step <= step && done.act.type === 'start' && done.act.voters !== undefined,
+  );
+  if (isForced) return brokenAssumption(ending, step);
+  return because === null ? [] : [{ ...because, values: { ...because.values, isEarlier: true } }];
+}
+
+/** Each receipt can cost a replay of some steps. */
+const mostReceipts = 200;
+
+/** A request that is lost although it was confirmed, or that has left the data inconsistent. */
+export function lostWrite(ending: Ending): Headline | null {
+  const { words } = ending;
+  const receipts = receiptsAtRisk(ending);
+  const worst = receipts.find(isAlarm);
+  if (worst === undefined || worst.fate === null) return null;
+  const others = receipts.filter((each) => each !== worst && isAlarm(each));
+  const also = others.length > 0 ? fatesSentence('also', others, words) : null;
+  const [cause] = brokenAssumption(ending);
+  const because = joined(fitting([also ?? say(`why.${worst.fate.type}`), cause], words));
+  return { claim: { ...reworded(ending, 'fate', fateSentence(worst, words), because), tone: 'broken' } };
+}
+
+/** A protocol that keeps its guarantees can harm only a request that a fault has just interrupted. */
+function receiptsAtRisk({ past, entry, words, receipts }: Ending): readonly Receipt[] {
+  if (isShipped(past.setup) && !isOutsideAssumptions(past)) return receipts;
+  return byImportance(withNamesakes(lastReceipts(past, entry, mostReceipts), { past, entry }, words));
+}
+
+/** A process has lost something from its disk, all run again, and nothing is broken or left open. */
+export function noHarmSoFar(ending: Ending): Headline | null {
+  const { past, entry, receipts } = ending;
+  const { world } = past.head;
+  const canShowHarm = (entry.protocol.losses ?? entry.emptyDiskRun) !== undefined && isShipped(past.setup);
+  const loss = canShowHarm && !isByHand(world) ? lastLoss(past) : null;
+  const process = loss && processOf(world, loss.process);
+  if (!loss || !process || repairs(world, entry.story).length > 0 || receipts.some(isOpen)) return null;
+  if ((entry.story.receipts?.availability?.(world) ?? 'writable') !== 'writable') return null;
+  const survived: Forgetting = { what: loss.what, kind: process.kind };
+  const because = say('noHarm.why', { name: nameIn(past, process.id) });
+  return { claim: { ...reworded(ending, 'noHarm', say('noHarm'), because), survived } };
+}
+
+/** Null if the user has since done more than start the loser and the others that were down. */
+function lastLoss({ interventions }: AnyTrace): { readonly process: ProcessId; readonly what: string } | null {
+  const acts = toArray(interventions).map(({ act }) => act);
+  const index = acts.findLastIndex(erasesDisk);
+  const loss = acts[index];
+  if (loss === undefined || !erasesDisk(loss)) return null;
+  const back = acts.findIndex((act, i) => i > index && act.type === 'start' && act.process === loss.process);
+  if (back === -1 || acts.slice(back).some((act) => act.type !== 'start' || act.voters !== undefined)) return null;
+  return { process: loss.process, what: loss.type === 'wipe' ? wholeDisk : loss.what };
+}

@@ -1,0 +1,40 @@
+import type { Claim, Waiting } from '../../contract/story';
+import { isByHand } from '../../kernel/by-hand';
+import { last, toArray } from '../../kernel/vector';
+import { mostRounds } from '../../story/failed-rounds';
+import { timeoutKind } from '../../story/timeout-claims';
+import { type Ending, endsOnDetail, type Headline, reworded } from './ending';
+import { resultOfRequest } from './result';
+
+/** Who cannot go on. While a leader commits, those that it cannot reach belong to the result. */
+export function stuckProcess(ending: Ending): Headline | null {
+  const { past, entry, lastClaim, wait } = ending;
+  if (isByHand(past.head.world)) return null;
+  if (lastClaim.namesCause) return { claim: lastClaim };
+  const deposed = deposedLeaders(ending);
+  if (deposed !== null || wait === null) return deposed;
+  if (entry.story.receipts?.availability?.(past.head.world) === 'writable') return null;
+  if (wait.keeps.includes(lastClaim.kind) && !endsOnDetail(ending)) return { claim: lastClaim };
+  const result = resultOfRequest(ending);
+  if (result !== null) return { ...result, waits: wait.reason };
+  const isAnswer = last(past.interventions)?.act.type === 'request' && !endsOnDetail(ending);
+  if (isAnswer || (tellsWait(lastClaim, wait) && !endsOnDetail(ending))) return { claim: lastClaim };
+  return { claim: reworded(ending, wait.claim.kind, wait.claim.says, wait.claim.because) };
+}
+
+/** Whether a claim says who is stuck. */
+export const tellsWait = ({ kind, goal }: Claim, wait: Waiting | null): boolean =>
+  kind === 'waiting' || goal === 'blocked' || (wait !== null && [...wait.explains, ...wait.keeps].includes(kind));
+
+/** Elections that succeed can go on forever too, if each winner is deposed. The newest one would look like a healthy cluster. */
+function deposedLeaders(ending: Ending): Headline | null {
+  const { past, entry } = ending;
+  const { elections } = entry.story;
+  const since = last(past.interventions)?.step ?? -1;
+  const wins = toArray(past.milestones).filter(
+    ({ milestone, step }) => milestone === elections?.milestone && step > since,
+  );
+  if (wins.length < mostRounds || entry.dialect.isSettled(past)) return null;
+  const says = { id: 'timeouts.soFar.leader', values: {} };
+  return { claim: reworded(ending, timeoutKind, says, null) };
+}

@@ -1,0 +1,89 @@
+// Compares the conclusion of a run with the state in which the run ends. It reads disks and states, and no claim of a story.
+import { createTranslator } from '../../../src/engine/i18n/translator';
+import { isByHand } from '../../../src/engine/kernel/by-hand';
+import { last, toArray } from '../../../src/engine/kernel/vector';
+import { nameIn } from '../../../src/engine/kernel/world';
+import { conclusionOf } from '../../../src/engine/narration/conclusion';
+import { lastReceipts } from '../../../src/engine/story/receipts';
+import { isBlocked } from '../../../src/protocols/atomic-commit/model/processes';
+import { decisionIn } from '../../../src/protocols/atomic-commit/model/records';
+import { chosenIn } from '../../../src/protocols/paxos/explain/group';
+import { sentencesIn } from './told-sentences';
+
+const t = createTranslator('en');
+
+/** What is wrong with a conclusion. By default, that is the one of the run. */
+export function faultsOfConclusion(past, entry, claim = conclusionOf(past, entry, 'en')) {
+  const text = `${t(claim.says)} | ${claim.because ? t(claim.because) : ''}`;
+  const isAlarm = claim.tone === 'broken';
+  const harmed = lastReceipts(past, entry, 200).filter(({ fate }) => /lost|inconsistent/i.test(fate?.type ?? ''));
+  const named = isAlarm ? [] : sentencesIn(claim);
+  return [
+    past.violations.length > 0 && !isAlarm && 'it hides a broken property',
+    harmed.length > 0 && !isAlarm && 'it hides a lost write',
+    past.violations.length + harmed.length === 0 && isAlarm && 'nothing is broken',
+    !isAlarm && isStuck(past, entry) && !tellsStuck.test(text) && 'it hides that somebody is stuck',
+    ...named.map(({ id, values }) => truths[id]?.(past, values) === false && `${id} is false`),
+  ].flatMap((fault) => (fault ? `${text} (${fault})` : []));
+}
+
+const tellsStuck = /block|wait|stuck|So far|[Nn]o (side|quorum|majority|server)|Only \w+ (of|server)|cannot|in vain/;
+
+/** No election can help, or a participant is left in doubt. */
+function isStuck(past, { story, dialect, portrait }) {
+  const { world } = past.head;
+  if (isByHand(world)) return false;
+  if (portrait.catalogue !== 'atomic-commit') return story.receipts?.availability?.(world) === 'stuck';
+  return dialect.isSettled(past) && world.processes.some((each) => isBlocked(world, each));
+}
+
+const eraOf = ({ state: { context } }) => context.role?.epoch ?? context.stable.term ?? context.lead.ballot;
+
+/** The server that runs and leads the newest era. After a forced list, two clusters can each have one. */
+function leads({ head: { world }, interventions }, { name, leader = name, epoch, term, ballot }) {
+  const leaders = world.processes.filter(
+    ({ status, state }) =>
+      status === 'up' && (state.context.role?.serves ?? ['leader', 'leading'].includes(state.value)),
+  );
+  const own = leaders.find(({ id }) => nameIn(world, id) === leader);
+  if (own === undefined) return false;
+  const isForced = toArray(interventions).some(({ act }) => act.voters !== undefined);
+  const isNewest = isForced || leaders.every((each) => eraOf(each) <= eraOf(own));
+  return isNewest && [epoch, term, ballot].every((era) => typeof era !== 'number' || era === eraOf(own));
+}
+
+/** No disk has the other decision for the newest transfer, and one has this one, unless an act has erased it. */
+function isDecision({ head: { world }, interventions }, decision) {
+  const tx = toArray(world.requests).findLastIndex(({ request }) => request.type === 'transfer') + 1;
+  const saved = world.processes.flatMap(
+    ({ disk: { stable } }) => (stable.log ? decisionIn(stable.log, tx) : stable.outcome) ?? [],
+  );
+  const mayLack = toArray(interventions).some(({ act }) => ['wipe', 'forget', 'crash', 'die'].includes(act.type));
+  return saved.every((each) => each === decision) && (saved.length > 0 || mayLack || decision === 'abort');
+}
+
+const hasOutcome = (past, { state }) => !['commit', 'abort'].includes(state) || isDecision(past, state);
+const isChosen = (past, { value }) => chosenIn(past)?.value === value;
+
+const truths = {
+  ...Object.fromEntries(
+    [
+      ...['leads', 'replaces', 'stillLeads'].map((id) => `story.end.${id}`),
+      ...['story.replaced', 'story.minority', 'raft.story.claim.leads', 'paxos.story.claim.leadsAll'],
+      ...['serves', 'survives', 'lost'].map((id) => `zookeeper.story.claim.${id}`),
+    ].map((id) => [id, leads]),
+  ),
+  'atomic-commit.story.claim.all.commit': (past) => isDecision(past, 'commit'),
+  'atomic-commit.story.claim.all.abort': (past) => isDecision(past, 'abort'),
+  'atomic-commit.story.outcome': hasOutcome,
+  'paxos.story.claim.all.commit': (past) => isDecision(past, 'commit'),
+  'paxos.story.claim.all.abort': (past) => isDecision(past, 'abort'),
+  'paxos.story.outcome.transfer': hasOutcome,
+  'paxos.story.outcome.chosen': isChosen,
+  'paxos.story.result.stays': isChosen,
+  'paxos.story.outcome.none': (past) => chosenIn(past) === null,
+  'sagas.story.outcome': ({ head: { world } }, { order, status }) => {
+    const newest = last(world.processes[0].disk.stable.orders);
+    return newest.id === order && newest.status === status;
+  },
+};
