@@ -28,6 +28,7 @@ it.each([
   ['two-phase-commit', 'C transfer 10; run until voted; crash C', 'why-2pc-blocks'],
   ['three-phase-commit', 'C transfer 10', 'third-phase'],
   ...['saga', 'tcc', 'outbox'].map((protocol) => [protocol, 'O order 1', 'tcc-and-sagas']),
+  ['saga', 'O order 1; run until applied; crash O', 'tcc-and-sagas'],
 ])('in %s, “%s” leads to %s', (protocol, commands, lesson) => {
   const size = protocol === 'zookeeper' ? 'servers: 3' : '';
   const lines = ['---', `protocol: ${protocol}`, size, '---', 'run settled', ...commands.split('; '), 'run settled'];

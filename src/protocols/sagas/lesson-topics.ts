@@ -1,7 +1,7 @@
 import type { LessonTopics } from '../../engine/contract/lesson-topics';
 
 export const lessonTopics: Readonly<Record<string, LessonTopics>> = {
-  saga: { 'tcc-and-sagas': ['applied', 'compensated'] },
-  tcc: { 'tcc-and-sagas': ['tried', 'confirming', 'cancelling'] },
-  outbox: { 'tcc-and-sagas': ['placed', 'delivered'] },
+  saga: { 'tcc-and-sagas': ['applied', 'compensated', 'waiting'] },
+  tcc: { 'tcc-and-sagas': ['tried', 'confirming', 'cancelling', 'waiting'] },
+  outbox: { 'tcc-and-sagas': ['placed', 'delivered', 'waiting'] },
 };

@@ -47,7 +47,7 @@ export function afterPoint(state: PlayerState): WhatIf | null {
   const played = playedPoint(state);
   if (played === null || last(currentTrace(state).interventions)?.step !== played.struckAt) return null;
   const { table } = played.start;
-  if (played.point.victim !== undefined) return followerReturns(played);
+  if (played.point.victim !== undefined || played.fate?.type === 'halfDone') return whatOnReturn(played);
   if (table.request === 'write' && played.fate?.type === 'dropped') return victimReturns(played);
   const write = buttonsOf(state).find(({ id }) => id === 'write')?.effect;
   // With only one decision, even a chosen value gets its test from the next request.
@@ -62,7 +62,7 @@ const askingForRestart = (id: string): ((played: PlayedPoint) => WhatIf) =>
     return { asks: { id, values: { name } }, commands: [`start ${name}`] };
   });
 const victimReturns = askingForRestart('story.ask.returnsWithWrite');
-const followerReturns = askingForRestart('story.ask.onReturn');
+const whatOnReturn = askingForRestart('story.ask.onReturn');
 const nextRequest = oncePer(
   ({ command }: { readonly command: string }): WhatIf => ({
     asks: { id: 'story.ask.nextValue', values: {} },
