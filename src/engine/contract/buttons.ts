@@ -2,6 +2,7 @@ import type { Duration, ProcessId } from '../kernel/ids';
 import type { ProtocolTypes } from '../kernel/protocol';
 import type { Sentence } from '../kernel/sentence';
 import type { World } from '../kernel/world';
+import type { Invitation } from './key-sentences';
 
 /** What the buttons below the cards mean in a protocol. "Restore all" means the same in all of them. */
 export interface Buttons<P extends ProtocolTypes> {
@@ -25,6 +26,8 @@ export interface Buttons<P extends ProtocolTypes> {
   longestWait?(world: World<P>): Duration;
   /** Whether a leader takes writes, and the other running servers are a quorum without it. */
   canSpareLeader?(world: World<P>): boolean;
+  /** What to ask for in the world at the end of a tab's opening. The default, also for null, is Kill without a second line. */
+  invitation?(world: World<P>): Invitation | null;
 }
 
 export type UsualRequest =

@@ -18,6 +18,28 @@ export interface KeySentence<Kind extends string = string> {
   readonly isOutcome?: true;
   /** Its waits and messages hurry, so that it shows about as long as it takes to read it. */
   readonly isBrief?: true;
+  /**
+   * Its two lines in the opening of a tab: during the first request, while the user has not acted and the claim is usual.
+   * They stay until they are read, also during what the row covers. With null, the claim has its one line.
+   * The claim on which the page opens shows until the first message arrives. Then the claim that has sent it follows, if it has lines.
+   */
+  opening?(claim: Claim): OpeningLines | null;
+}
+
+/** About 20 words together. */
+export interface OpeningLines {
+  /** What happens. */
+  readonly says: StorySentence;
+  /** What that is for. */
+  readonly because: StorySentence | null;
+}
+
+/** What the page asks for when the opening of a tab has ended. It fills one button. */
+export interface Invitation {
+  /** The headline, and the command that the request button sends while it shows. Without this, the page asks for Kill. */
+  readonly request?: { readonly says: StorySentence; readonly command: string };
+  /** One short line below the headline, in place of the scenario's summary. */
+  readonly because: StorySentence | null;
 }
 
 /** What a claim contributes to the election of a leader. */

@@ -2,53 +2,39 @@ import type { ProtocolEntry } from '../contract/entry';
 import type { Sentence } from '../kernel/sentence';
 import { toArray } from '../kernel/vector';
 import type { AnyTrace } from '../runs/any-trace';
+import { lastStep } from '../runs/timeline';
 import type { Scene } from '../story/telling';
-import { type KeyScene, restingScene } from './key-scenes';
-import type { Invitation, NarrationOptions } from './narration';
-import { isInvitation, isNote } from './notes';
-import type { TabOpening } from './tab-opening';
+import { conclusionOf } from './conclusion';
+import { isUsual } from './key-scenes';
+import type { NarrationOptions, UntouchedTab } from './narration';
+import { isInvitingNote, isNote } from './notes';
 
-/**
- * Asks for the kill above the key scenes that follow the opening of a tab. A script with more to show than one request
- * gets the headline back at its next act or note. Otherwise the run rests on the invitation.
- */
-export function withInvitation(
-  { opening, later }: TabOpening,
-  trace: AnyTrace,
+/** The scene that asks for the first act, if the run of a tab rests on this one at the end of `past`. */
+export function invitationScene(
+  scene: Scene,
+  past: AnyTrace,
   entry: ProtocolEntry,
-  { invitation, notes, scriptEnd }: NarrationOptions,
-): readonly KeyScene[] {
-  const [first] = later;
-  // A cluster that fails by itself has something better to tell.
-  if (first === undefined || invitation === null || later.some(({ claim }) => claim.namesCause))
-    return [...opening, ...later];
-  const during = duringRequest(invitation, entry);
-  // If the script ends with the same invitation, the words must not change there.
-  const noted = during === null ? later.find(({ step }) => step === notes.find(isInvitation)?.step) : undefined;
-  const says = during ?? noted?.claim.says ?? plainSentence(trace, entry);
-  const nextAct = toArray(trace.interventions).find(({ step }) => step > first.step);
-  const end = (nextAct ?? later.find(({ claim }) => isNote(claim)))?.step ?? scriptEnd + 1;
-  const inviting = later.map((key): KeyScene => {
-    if (key === noted) return { ...key, invitesKill: true };
-    if (key !== first && (key.step >= end || key.claim.because !== null)) return key;
-    return { ...below(says, key), whole: below(says, restingScene(key)), isOutcome: true, invitesKill: true };
-  });
-  return [...opening, ...inviting];
+  { untouchedTab, notes, scriptEnd, language }: NarrationOptions,
+): Scene | null {
+  if (untouchedTab === null || lastStep(past) < scriptEnd) return null;
+  if (isNote(scene.claim) ? !isInvitingNote(scene, notes) : !hasWorked(past, entry, language)) return null;
+  const invitation = entry.story.buttons?.invitation?.(past.head.world) ?? { because: null };
+  const says = invitation.request?.says ?? askForKill(untouchedTab, past, entry);
+  const claim = { ...scene.claim, says, because: invitation.because };
+  return { step: scene.step, at: scene.at, claim, writtenBy: 'invitationScene', invitation };
 }
 
-const duringRequest = ({ victim }: Invitation, { crashPoints }: ProtocolEntry): Sentence | null =>
-  victim === null || typeof crashPoints !== 'object'
-    ? null
-    : { id: 'story.invite.during', values: { name: victim, request: crashPoints.request } };
+/** A cluster that fails by itself has something better to tell. */
+function hasWorked(past: AnyTrace, entry: ProtocolEntry, language: NarrationOptions['language']): boolean {
+  const claim = conclusionOf(past, entry, language);
+  const isAnswered = toArray(past.head.world.requests).every(({ outcome }) => outcome !== null);
+  return isAnswered && claim !== null && isUsual(claim) && !claim.namesCause;
+}
 
-/** A proposer has its role only for a moment, and then the button Kill is disabled. */
-function plainSentence({ head }: AnyTrace, { story }: ProtocolEntry): Sentence {
+function askForKill({ victim }: UntouchedTab, { head }: AnyTrace, { story, crashPoints }: ProtocolEntry): Sentence {
+  if (victim !== null && typeof crashPoints === 'object')
+    return { id: 'story.invite.during', values: { name: victim, request: crashPoints.request } };
+  // A proposer has its role only for a moment, and then the button Kill is disabled.
   const hasLeader = story.buttons?.role(head.world) === 'leader';
   return { id: hasLeader ? 'story.invite.leader' : 'story.invite.card', values: {} };
 }
-
-const below = <T extends Scene>(says: Sentence, scene: T): T => ({
-  ...scene,
-  claim: { ...scene.claim, says, because: scene.claim.says },
-  writtenBy: 'withInvitation',
-});

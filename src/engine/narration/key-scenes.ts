@@ -19,8 +19,6 @@ export interface KeyScene extends Scene {
   readonly isBrief: boolean;
   /** It shows for a few seconds, however many messages fly and votes change. */
   readonly isRushed?: boolean;
-  /** Its headline asks the user to kill. */
-  readonly invitesKill?: true;
 }
 
 /** With a rule off or a rule of the user, no step is routine. */
@@ -67,7 +65,8 @@ export function keyAt(keys: readonly KeyScene[], step: StepIndex): KeyScene {
 export const restingScene = ({ whole, covered, isOutcome }: KeyScene): Scene =>
   isOutcome ? whole : (covered.at(-1) ?? whole);
 
-const isUsual = ({ tone, says, because }: Claim): boolean => tone === 'plain' && !says.isUnusual && !because?.isUnusual;
+export const isUsual = ({ tone, says, because }: Claim): boolean =>
+  tone === 'plain' && !says.isUnusual && !because?.isUnusual;
 
 const isCovered = (claim: Claim, key: Claim, { covers = [], isRelated, coversUnusual }: KeySentence): boolean =>
   covers.includes(claim.kind) &&

@@ -48,10 +48,11 @@ describe('a scene names the pass that has written', () => {
   });
 
   it('the opening of a tab, and its invitation', () => {
-    const tab = { isTabRun: true, invitation: { victim: null } };
-    const { keys } = narrated(raft, 'run settled; leader set x 1; run settled', tab).quick();
+    const tab = { isTabRun: true, untouchedTab: { victim: null } };
+    const { quick, restingAt, end } = narrated(raft, 'run settled; leader set x 1; run settled', tab);
+    const { keys } = quick();
     expect(by('tabOpening', keys)).toHaveLength(1);
-    expect(by('withInvitation', keys).at(-1)).toBe('Your turn: kill the leader.');
+    expect(by('invitationScene', [restingAt(keys.at(-1), end)])).toEqual(['Your turn: kill the leader.']);
   });
 
   it('a key sentence, unless it only drops the reason', () => {

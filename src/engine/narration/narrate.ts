@@ -11,10 +11,11 @@ import { runUpTo } from '../runs/selectors';
 import { chaptersOf } from '../story/chapters';
 import { type Scene, type Telling, tell } from '../story/telling';
 import { conclusionOf } from './conclusion';
-import { withInvitation } from './invitation';
+import { invitationScene } from './invitation';
 import { keyScenes, keySentencesOf } from './key-scenes';
 import type { NarratedRun, Narration, NarrationOptions, QuickRun } from './narration';
 import { isNote, notesToSay, withNotes } from './notes';
+import { withOpeningLines } from './opening-lines';
 import { openingScene } from './opening-scene';
 import { pointStory } from './point-story';
 import { quickRunWith } from './quick-run';
@@ -65,14 +66,15 @@ function keySentences(
 ): QuickRun {
   const { telling, opening } = narration.everyStep;
   // 8. There is no time to read every sentence, so one line stands for the routine steps after it.
-  const keys = keyScenes(slice(telling.scenes), keySentencesOf(entry.story, trace.setup));
+  const table = keySentencesOf(entry.story, trace.setup);
+  const keys = keyScenes(slice(telling.scenes), table);
   // 9. A still first picture looks broken, so the first sentence of a tab stays while the first messages fly.
   const opened = options.isTabRun ? tabOpening(keys, opening, trace, options.sharedUntil) : null;
-  // 10. A newcomer must be asked to act, or they only watch.
-  const invited = opened === null ? keys : withInvitation(opened, trace, entry, options);
+  // 10. A newcomer must see the protocol work once, and read what each phase is for.
+  const told = opened === null ? keys : withOpeningLines(opened, table, trace, options);
   const paced = quickRunWith(narration, trace, options, opened !== null);
   // 11. The fault of a crash point must say how far the request has got. Users try several points, so the election is shortened.
-  return paced(options.point === null ? invited : pointStory(invited, options.point, { trace, telling }, paced));
+  return paced(options.point === null ? told : pointStory(told, options.point, { trace, telling }, paced));
 }
 
 /** What stays on the page when the story is over. */
@@ -81,12 +83,16 @@ function lastSentence(
   step: StepIndex,
   trace: AnyTrace,
   entry: ProtocolEntry,
-  { hasActed, chosenRequest, language }: NarrationOptions,
+  options: NarrationOptions,
 ): Scene {
-  const isScripted = isNote(scene.claim) || scene.writtenBy === 'withInvitation';
-  if (step < 0 || (isScripted && !hasActed)) return scene;
-  // 12. The newest claim is often a detail. The user wants to know how the run has ended, and why.
+  const { hasActed, chosenRequest, language } = options;
+  if (step < 0) return scene;
   const past = runUpTo(trace, step);
+  // 12. A newcomer must be asked to act, or they only watch.
+  const inviting = invitationScene(scene, past, entry, options);
+  if (inviting !== null) return inviting;
+  if (isNote(scene.claim) && !hasActed) return scene;
+  // 13. The newest claim is often a detail. The user wants to know how the run has ended, and why.
   const claim = conclusionOf(past, entry, language, chosenRequest) ?? scene.claim;
   // A run by hand only waits for the next choice, and the user must see what the last one has done.
   if (isByHand(past.head.world) && claim.tone === 'plain') return scene;

@@ -51,15 +51,15 @@ export interface NarrationOptions {
   readonly hasActed: boolean;
   /** It is the run behind a protocol's tab. */
   readonly isTabRun: boolean;
-  /** Null unless the headline asks for a kill. */
-  readonly invitation: Invitation | null;
+  /** Null unless it is the run of a tab at the quick pace, without an act of the user. */
+  readonly untouchedTab: UntouchedTab | null;
   /** The crash point whose fault is in this trace. A saved run does not record it, and so reopens with the ordinary sentences. */
   readonly point: NarratedPoint | null;
   /** The request of a point from When, as long as the user has only looked at its sequel. */
   readonly chosenRequest: RequestId | null;
 }
 
-export interface Invitation {
+export interface UntouchedTab {
   /** The name of the process that Kill stops in the middle of a request. Null if it strikes at once. */
   readonly victim: string | null;
 }
@@ -85,7 +85,7 @@ export const plainOptions = (language: LanguageTag, scriptEnd: StepIndex): Narra
   canAct: false,
   hasActed: false,
   isTabRun: false,
-  invitation: null,
+  untouchedTab: null,
   point: null,
   chosenRequest: null,
 });

@@ -76,6 +76,10 @@ export const onPaper = <T extends WithText>(notes: readonly T[]): readonly T[] =
 const noteKind = 'note';
 export const isNote = ({ kind }: Pick<Claim, 'kind'>): boolean => kind === noteKind;
 
+/** Whether a scene is a note that asks the user to act. */
+export const isInvitingNote = ({ claim, step }: Scene, notes: readonly Note[]): boolean =>
+  isNote(claim) && notes.some((note) => note.step === step && isInvitation(note));
+
 const title = /^\[(.+?)\] */;
 
 /** The first sentence is the claim. The rest is the reason. */

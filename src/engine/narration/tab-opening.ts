@@ -6,7 +6,11 @@ import type { KeyScene } from './key-scenes';
 
 /** The key scenes of a tab's run, divided where its opening sentence ends. */
 export interface TabOpening {
+  /** It ends with the sentence on which the page opens. */
   readonly opening: readonly KeyScene[];
+  /** The key scene in which the first messages leave, if the opening sentence hides it. */
+  readonly sender: KeyScene | null;
+  readonly sendingStep: StepIndex;
   readonly later: readonly KeyScene[];
 }
 
@@ -22,7 +26,12 @@ export function tabOpening(
   const [from, to] = [positionAt(keys, opening.step), positionAt(keys, sending)];
   const [first, ...hidden] = keys.slice(from, to + 1);
   if (first === undefined) return null;
-  return { opening: [...keys.slice(0, from), covering(first, hidden)], later: keys.slice(to + 1) };
+  return {
+    opening: [...keys.slice(0, from), covering(first, hidden)],
+    sender: hidden.at(-1) ?? null,
+    sendingStep: sending,
+    later: keys.slice(to + 1),
+  };
 }
 
 const positionAt = (keys: readonly KeyScene[], step: StepIndex): number =>

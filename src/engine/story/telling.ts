@@ -1,4 +1,5 @@
 import { isEventful } from '../contract/is-eventful';
+import type { Invitation } from '../contract/key-sentences';
 import type { Claim, Past, PeriodName, Place, Story, Tally, Token } from '../contract/story';
 import type { Instant, MessageId, ProcessId, StepIndex } from '../kernel/ids';
 import { oncePer } from '../kernel/once-per';
@@ -39,6 +40,8 @@ export interface Scene {
   readonly claim: Claim;
   /** The last pass that has changed its words. `narrate` lists them all. */
   readonly writtenBy: NarrationPass;
+  /** What its headline asks the user to do. */
+  readonly invitation?: Invitation;
 }
 /** Each is the name of a function. `speak` changes no words: those are the protocol's own. */
 export type NarrationPass =
@@ -49,8 +52,9 @@ export type NarrationPass =
   | 'withNotes'
   | 'keyScenes'
   | 'tabOpening'
-  | 'withInvitation'
+  | 'withOpeningLines'
   | 'pointStory'
+  | 'invitationScene'
   | 'conclusionOf';
 export interface Lane {
   readonly id: ProcessId;

@@ -7,7 +7,7 @@ import { type ButtonId, buttonsOf } from '../player/acts/buttons';
 import { isChanged } from '../player/branches/branches';
 import type { PlayerState } from '../player/contract';
 import { clusterStatus } from '../player/playback/cluster-status';
-import { invitesKill } from '../player/story/played-run';
+import { shownInvitation } from '../player/story/played-run';
 import { currentScene } from '../player/story/told-run';
 import { afterPoint, firstPoint } from './point-suggestion';
 import { isAtLastScene, nextQuestion, questionAtEnd } from './what-next';
@@ -29,12 +29,14 @@ const sequelOf = (state: PlayerState): WhatIf | null => (isAtLastScene(state) ? 
 export const speakersQuestion = (state: PlayerState, isPair: boolean): Claim['next'] =>
   (isPair ? null : suggestion(state)) ?? nextQuestion(state);
 
-/** The button that the headline asks for. While the run has acts of its own to come, only an invitation names one. */
+/** The button that the headline asks for. While the run has acts of its own to come, there is none. */
 export const mainButton = oncePer((state: PlayerState): ButtonId | null => {
   const present = state.life ?? state;
   const isEnabled = (wanted: ButtonId): boolean =>
     buttonsOf(state).some(({ id, effect }) => id === wanted && effect.type !== 'disabled');
-  if (invitesKill(state) && isEnabled('kill')) return 'kill';
+  const invitation = shownInvitation(state);
+  const invited = invitation?.request ? 'write' : 'kill';
+  if (invitation !== null && isEnabled(invited)) return invited;
   if (present.step < (last(currentTrace(present).interventions)?.step ?? -1)) return null;
   const sequel = sequelOf(state);
   if (sequel !== null) return repeatedButton(sequel, state) ?? 'restore';

@@ -3,6 +3,7 @@ import { textWidth } from '../../engine/text/text-width';
 import { isChanged } from '../../state/player/branches/branches';
 import { isUsersTurn } from '../../state/player/run/by-hand';
 import { headingIn } from '../../state/player/story/heading';
+import { shownInvitation } from '../../state/player/story/played-run';
 import { usePlayer } from '../../state/player/use-player';
 import { useIsOver, useStoryMeasures } from '../layout/use-story';
 import { useAsked } from './asking';
@@ -16,10 +17,14 @@ export function useIsAtRest(): boolean {
   return useIsOver() && !isBusy;
 }
 
-/** The last claim need not answer the question of a run, but its summary does. It is empty before the end, and in a changed run. */
+/** The last claim need not answer the question of a run, but its summary does. It is empty before the end, in a changed run, and below an invitation. */
 export function useSummary(): string {
   const isAtRest = useIsAtRest();
-  return usePlayer((state) => (!isAtRest || isChanged(state) ? '' : headingIn(state.scenario, state.language).summary));
+  return usePlayer((state) =>
+    !isAtRest || isChanged(state) || shownInvitation(state) !== null
+      ? ''
+      : headingIn(state.scenario, state.language).summary,
+  );
 }
 
 /** Lines break between words, so they are not quite full. */

@@ -11,6 +11,7 @@ import type { AnyWorld } from '../../../engine/runs/any-trace';
 import { repairs } from '../../../engine/runs/repairs';
 import { worldAtPlayhead } from '../../../engine/runs/selectors';
 import type { Player, PlayerState, ReachedPoint } from '../contract';
+import { shownInvitation } from '../story/played-run';
 import { starPoint } from '../story/star-point';
 import { chosenServer } from './targets';
 
@@ -38,7 +39,9 @@ export const buttonsOf = oncePer((state: PlayerState): readonly ActButton[] => {
   const world = worldAtPlayhead(state.life ?? state);
   const plain = buttonsIn(story)(world)(chosenServer(state, world));
   const star = plain === none ? null : starPoint(state);
-  return star === null ? plain : withStar(star)(plain);
+  const buttons = star === null ? plain : withStar(star)(plain);
+  const request = shownInvitation(state)?.request;
+  return request === undefined ? buttons : withInvited(request)(buttons);
 });
 
 /** Carries out the acts or the request of a button, as one step for Undo. Returns whether the run has changed. */
@@ -88,6 +91,14 @@ const withStar = oncePer((reached: ReachedPoint) => {
   const kill: ActButton = { id: 'kill', name, effect: { type: 'point', reached } };
   return oncePer((plain: readonly ActButton[]) => plain.map((button) => (button.id === 'kill' ? kill : button)));
 });
+
+const withInvited = oncePer(({ command }: { readonly command: string }) =>
+  oncePer((buttons: readonly ActButton[]) =>
+    buttons.map(
+      (button): ActButton => (button.id === 'write' ? { ...button, effect: { type: 'command', command } } : button),
+    ),
+  ),
+);
 
 function requestButton(id: ButtonId, name: Sentence, usual: UsualRequest): ActButton {
   if (usual.type === 'decided') return { id, name, effect: disabled('decided') };

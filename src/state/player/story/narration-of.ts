@@ -3,12 +3,12 @@ import type { ProtocolEntry } from '../../../engine/contract/entry';
 import { oncePer } from '../../../engine/kernel/once-per';
 import { nameIn } from '../../../engine/kernel/world';
 import { narrate } from '../../../engine/narration/narrate';
-import type { Invitation, NarratedPoint, Narration, NarrationOptions } from '../../../engine/narration/narration';
+import type { NarratedPoint, Narration, NarrationOptions, UntouchedTab } from '../../../engine/narration/narration';
 import type { AnyTrace } from '../../../engine/runs/any-trace';
 import { sharedSteps } from '../branches/branches';
 import type { PlayedPoint, PlayerState } from '../contract';
 import { usedLast } from '../run/used-last';
-import { hasActed, hasQuickPace } from './pace';
+import { hasActed, playsQuickly } from './pace';
 import { toldTrace } from './partly-told';
 import { playedPoint } from './played-point';
 import { isUntouchedTab, keptStart } from './point-origin';
@@ -46,14 +46,14 @@ const optionsOf = oncePer((state: PlayerState): NarrationOptions => {
     canAct: !state.isCompared,
     hasActed: hasActed(state),
     isTabRun: state.isTabRun,
-    invitation: invitationOf(state),
+    untouchedTab: untouchedTabOf(state),
     point: played && narratedPart(played),
     chosenRequest: played?.isChosen && keptStart(state) !== null ? played.request : null,
   };
 });
 
-function invitationOf(state: PlayerState): Invitation | null {
-  if (!hasQuickPace(state) || !isUntouchedTab(state) || state.entry.story.buttons === undefined) return null;
+function untouchedTabOf(state: PlayerState): UntouchedTab | null {
+  if (!playsQuickly(state) || !isUntouchedTab(state) || state.entry.story.buttons === undefined) return null;
   const star = starPoint(state);
   return { victim: star && nameIn(star.start.trace, star.struck.victim) };
 }

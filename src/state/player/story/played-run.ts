@@ -1,4 +1,5 @@
 // Picks the scene of the narration that the headline shows.
+import type { Invitation } from '../../../engine/contract/key-sentences';
 import { isByHand } from '../../../engine/kernel/by-hand';
 import type { StepIndex } from '../../../engine/kernel/ids';
 import { type KeyScene, keyAt, restingScene } from '../../../engine/narration/key-scenes';
@@ -8,6 +9,7 @@ import type { Scene } from '../../../engine/story/telling';
 import type { PlayerState } from '../contract';
 import { narrationOf } from './narration-of';
 import { playsQuickly } from './pace';
+import { isUntouchedTab } from './point-origin';
 import { isTold } from './story-end';
 import { currentScene, toldRun } from './told-run';
 
@@ -41,11 +43,9 @@ function restsOn(scene: Scene, state: PlayerState): boolean {
   return isLive && !isWorkbench && !isPlaying && (isAtEnd(state) || (life !== null && scene.step <= life.storyEnd));
 }
 
-/** Whether the run of a tab asks for the kill at the playhead. */
-export function invitesKill(state: PlayerState): boolean {
-  const scene = state.isTabRun && playsQuickly(state) ? currentScene(state) : null;
-  return scene !== null && keyOf(scene, state).invitesKill === true;
-}
+/** What the headline asks the user to do. Only the run of a tab asks, when its opening has ended. */
+export const shownInvitation = (state: PlayerState): Invitation | null =>
+  (isUntouchedTab(state) && !state.isPlaying && headlineScene(state)?.invitation) || null;
 
 /** In a live copy, the sentence on which the story has ended stays for as long as it is true. */
 export function liveHeadline(scene: Scene, state: PlayerState, storyEnd: StepIndex): Scene {
