@@ -31,6 +31,8 @@ export interface QuickRun extends NarratedRun {
   readonly keys: readonly KeyScene[];
   /** The changed votes that get their own time, and a cause on their card. */
   readonly changes: readonly ChangedVote[];
+  /** How long the last key sentence stays before an invitation, if it begins with the last step. The clock has no time for it. */
+  readonly secondsAtEnd: number;
 }
 
 /** What a trace does not say: which of its steps a scenario has scripted, and what the user has done. */

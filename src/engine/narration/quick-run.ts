@@ -9,7 +9,7 @@ import type { Scene } from '../story/telling';
 import { type KeyScene, restingScene } from './key-scenes';
 import type { Narration, NarrationOptions, QuickRun } from './narration';
 import { lastBootOf, startAt } from './opening-scene';
-import { quickPace } from './quick-pace';
+import { quickPace, shortestSentence } from './quick-pace';
 import { secondsToRead } from './reading-time';
 
 /** Returns a function that gives the run with these key scenes its clock. A crash point tries more than one list of them. */
@@ -28,6 +28,10 @@ export function quickRunWith(
   return oncePer((keys: readonly KeyScene[]): QuickRun => {
     const changes = votes.filter(({ to }) => !keys[firstIndex(keys, ({ at }) => at > to) - 1]?.isRushed);
     const toPace = { telling, keys, changes, restsOn, start, opensInMotion, end: endOf(trace), usual };
-    return { ...everyStep, keys, changes, reading: quickPace(toPace, (scene) => secondsToRead(scene, words)) };
+    const reading = quickPace(toPace, (scene) => secondsToRead(scene, words));
+    const last = keys.at(-1);
+    const lacksTime = last?.at === toPace.end && restsOn(last).invitation !== undefined;
+    const secondsAtEnd = lacksTime ? Math.max(shortestSentence, secondsToRead(last, words)) : 0;
+    return { ...everyStep, keys, changes, reading, secondsAtEnd };
   });
 }

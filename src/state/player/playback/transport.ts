@@ -23,7 +23,7 @@ import {
 import { preparedStart } from '../start/prepared-start';
 import { startOfStories } from '../story/beginning';
 import { tellMore } from '../story/partly-told';
-import { playedRun } from '../story/played-run';
+import { playedRun, secondsAtEnd } from '../story/played-run';
 import { isTold, livesOn, wholeStory } from '../story/story-end';
 import { isMoving } from './is-moving';
 import { paceOf } from './known-pace';
@@ -74,10 +74,16 @@ export function createTransports(
   const keepCopy = (moment: Position | null = newsOf(stateOf(states(), 0).life)): void => {
     if (moment !== null && stores.length === 1) setAll(storedPosition(moment));
   };
+  /** How long the run has played on at its last step. */
+  let msAtEnd = 0;
   const pass = (elapsedMs: number): void => {
     const now = states();
+    const first = stateOf(now, 0);
+    msAtEnd = isOver(first) ? msAtEnd + elapsedMs * first.speed : 0;
+    const staysAtEnd = now.length === 1 && first.running === null && msAtEnd < 1000 * secondsAtEnd(first);
     const running = now[0]?.running ?? null;
-    const changes = running === null ? played(now, elapsedMs, readingOf(now)) : hurried(now, running, elapsedMs);
+    const changes =
+      running === null ? played(now, elapsedMs, readingOf(now), staysAtEnd) : hurried(now, running, elapsedMs);
     for (const [run, { set }] of stores.entries()) set(changes[run] ?? {});
   };
   const pause = (): void => {
@@ -259,9 +265,14 @@ function hurried(
   });
 }
 
-function played(states: readonly Player[], elapsedMs: number, reading: Reading): readonly Partial<PlayerState>[] {
+function played(
+  states: readonly Player[],
+  elapsedMs: number,
+  reading: Reading,
+  staysAtEnd: boolean,
+): readonly Partial<PlayerState>[] {
   // An act or an undo can end the story between two frames.
-  if (states.every((state) => livesOn(state) && isOver(state))) return states.map(() => ({ isPlaying: false }));
+  if (states.every((state) => livesOn(state) && isOver(state))) return states.map(() => ({ isPlaying: staysAtEnd }));
   const speed = Math.max(...states.map((state) => state.speed));
   const haste = Math.max(...states.map((state) => state.haste));
   const watching = states.length > 1 ? null : playedRun(stateOf(states, 0)).reading.watching;
@@ -280,7 +291,7 @@ function played(states: readonly Player[], elapsedMs: number, reading: Reading):
   });
   const changes = places.map((place, i) => moved(stateOf(states, i), place));
   if (states.every((state, i) => isTold(state, places[i]) || hasSettled(state, places[i])))
-    return changes.map((change) => ({ ...change, isPlaying: false }));
+    return changes.map((change) => ({ ...change, isPlaying: staysAtEnd }));
   if (halt === null)
     return changes.map((change, i) => {
       const state = stateOf(states, i);

@@ -10,12 +10,16 @@ import type { PlayerState } from '../contract';
 import { narrationOf } from './narration-of';
 import { playsQuickly } from './pace';
 import { isUntouchedTab } from './point-origin';
-import { isTold } from './story-end';
+import { isTold, livesOn } from './story-end';
 import { currentScene, toldRun } from './told-run';
 
 /** The run with the clock at which the player plays it. Exports take `toldRun`, whose clock has time for every sentence. */
 export const playedRun = (state: PlayerState): NarratedRun =>
   playsQuickly(state) ? narrationOf(state).quick() : toldRun(state);
+
+/** How long the run plays on at its last step, so that the user can read its outcome before the invitation. */
+export const secondsAtEnd = (state: PlayerState): number =>
+  livesOn(state) && playsQuickly(state) ? narrationOf(state).quick().secondsAtEnd : 0;
 
 /** The scene whose sentence is the headline: a key scene while time passes, and a whole one in a pause and at the end. */
 export function headlineScene(state: PlayerState): Scene | null {
