@@ -86,7 +86,7 @@ test('text grows with the zoom, and Play still fits', async ({ page }) => {
   for (const zoom of [1, 1.25, 1.5, 1.75, 2, 3]) {
     await page.setViewportSize({ width: Math.round(1920 / zoom), height: Math.round(950 / zoom) });
     const size = () =>
-      page.locator('.story-summary').evaluate((text) => Number.parseFloat(getComputedStyle(text).fontSize));
+      page.getByTestId('reason').evaluate((text) => Number.parseFloat(getComputedStyle(text).fontSize));
     await expect(page.getByTestId('story')).toHaveAttribute('data-kind', zoom < 1.75 ? 'laptop' : 'phone');
     for (const id of ['claim', 'act-kill', 'play']) await expect(page.getByTestId(id)).toBeInViewport({ ratio: 0.98 });
     await expect.poll(async () => zoom * (await size())).toBeGreaterThan(1.02 * before);

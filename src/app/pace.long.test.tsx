@@ -5,6 +5,7 @@ import { shippedScenarios } from '../cli/shipped';
 import { foundId } from '../engine/findings/found-id';
 import { createTranslator } from '../engine/i18n/translator';
 import { toArray } from '../engine/kernel/vector';
+import { resizedId } from '../engine/runs/resized-id';
 import { ownId } from '../engine/runs/start/own-id';
 import { reopen } from '../engine/sharing/reopen';
 import { savedRunOf } from '../engine/sharing/save-run';
@@ -27,10 +28,11 @@ import { headlineScene, playedRun } from '../state/player/story/played-run';
 import { currentScene, toldRun } from '../state/player/story/told-run';
 import { Speed } from '../ui/band/speed';
 import { ask, askedClaim, openQuestion, stopAsking } from '../ui/caption/asking';
+import { useSummary } from '../ui/caption/run-end';
 import { markupIn } from '../ui/page/page-fixture';
 import { runClock } from '../ui/stage/flight-clock';
 import { createClockSelector } from '../ui/stage/use-flight-clock';
-import { tabRuns } from './protocol-tabs';
+import { protocolTabs, tabRuns } from './protocol-tabs';
 
 const scenarios = shippedScenarios()
   .filter(({ id }) => [...tabRuns, 'fle-3'].includes(id))
@@ -43,6 +45,8 @@ beforeAll(() => {
   vi.stubGlobal('window', { matchMedia: () => ({ matches: true }) });
   return () => vi.unstubAllGlobals();
 });
+
+const Summary = () => useSummary();
 
 function visit(id = 'main-job', stored = new Map(), options = {}) {
   const cluster = liveCluster(three, undefined, options);
@@ -81,32 +85,88 @@ describe('the run of a tab', () => {
     expect(keys.findLast(({ at }) => at <= sent).step).toBeLessThanOrEqual(opening.step);
   });
 
+  const latestInvitation = { 'main-job': 9, 'raft-healthy': 9 };
   const sized = { 'main-job': 3, 'raft-healthy': 9, 'paxos-one-value': 5, 's-2pc-1': 9 };
   it.each([
-    ...tabRuns.flatMap((id) => [
-      [id, 'en', 0],
-      [id, 'zh-CN', 0],
+    ...protocolTabs.flatMap(({ healthyRun }) => [
+      [healthyRun, 'en', 0],
+      [healthyRun, 'zh-CN', 0],
     ]),
     ...Object.entries(sized).map(([id, count]) => [id, 'en', count]),
   ])(
-    'invites the kill within 6 seconds, in the words of the button: %s, %s, new size %i',
+    'tells its request, and then invites one act that is soon over: %s, %s, new size %i',
     async (id, language, count) => {
-      const { get, page, watch } = visit(id);
+      const cluster = visit(id);
+      const { get, page, watch } = cluster;
       page.getState().setLanguage(language);
       if (count > 0) resize(page, { count });
       get().play();
       const t = createTranslator(language);
       const headline = (state) => t(headlineScene(state).claim.says).toLowerCase();
       const isInviting = (state) => /your turn|轮到你了/.test(headline(state));
-      const first = await watch(0.5);
-      expect(mainButton(get())).toBeNull();
-      expect(first + (await watch(30, isInviting))).toBeLessThan(6);
-      expect(mainButton(get())).toBe('kill');
-      if (get().entry.crashPoints) expect(headline(get())).toContain(t(buttonsOf(get())[0].name).toLowerCase());
-      pressButton(get(), 'kill');
-      expect(await watch(3, isInviting)).toBe(3);
+      const filled = new Set();
+      const opening = await watch(30, (state) => {
+        if (state.isPlaying) filled.add(mainButton(state));
+        return isInviting(state);
+      });
+      expect(opening).toBeLessThan(count > 0 ? 22 : (latestInvitation[id] ?? 22));
+      expect([get().isPlaying, ...filled]).toEqual([false, null]);
+      const button = buttonsOf(get()).find((each) => each.id === mainButton(get()));
+      expect(headline(get())).toContain(t(button.name).toLowerCase());
+      expect(markupIn(page, <Summary />)).toBe('');
+      pressButton(get(), button.id);
+      expect(await watch(30, (state) => !state.isPlaying || isInviting(state))).toBeLessThan(20);
+      expect(isInviting(get())).toBe(false);
     },
   );
+
+  it('gives each phase of Paxos its two lines, and then lets a rival propose', async () => {
+    const cluster = visit('paxos-one-value');
+    cluster.get().play();
+    const opening = await watchHeadlines(cluster);
+    expect(opening.map(({ kind }) => kind).slice(0, -1)).toEqual(['opening', 'prepares', 'proposes', 'chosen']);
+    expect(opening.filter(({ hasReason }) => !hasReason)).toEqual([]);
+    expect(opening.at(-1).text).toBe('Your turn: let P2 propose y.');
+    pressButton(cluster.get(), 'write');
+    const act = await watchHeadlines(cluster);
+    expect(act.map(({ text }) => text)).toContain('A promise reports x, so P2 must propose x, not y.');
+    expect(act.slice(0, -1).filter(({ hasReason }) => hasReason)).toEqual([]);
+  });
+
+  it.each(['grid', 'flexible'])('calls no %s quorum a majority', async (quorums) => {
+    const cluster = visit('paxos-one-value');
+    cluster
+      .get()
+      .open(
+        sourceOf(
+          resizedId,
+          `---\n{protocol: paxos, acceptors: 4, proposers: 2, quorums: ${quorums}}\n---\nrun settled\nP1 propose x\nrun settled\n`,
+        ),
+      );
+    cluster.get().play();
+    const said = (await watchHeadlines(cluster)).map(({ text }) => text);
+    expect(said.slice(-2)).toEqual(['x is chosen.', 'Your turn: let P2 propose y.']);
+  });
+
+  it.each(protocolTabs.map(({ healthyRun }) => healthyRun))('lets nobody wait for its opening: %s', async (id) => {
+    const { get, page, watch } = visit(id);
+    const isOpening = (state) => ['withOpeningLines', 'invitationScene'].includes(headlineScene(state).writtenBy);
+    get().play();
+    await watch(0.5);
+    expect(pressButton(get(), 'kill')).toBe(true);
+    expect(await watch(20, isOpening)).toBe(20);
+    startOver(page);
+    get().toEnd();
+    expect(headlineScene(get()).writtenBy).toBe('invitationScene');
+  });
+
+  it('keeps the summary of a scenario that the user has chosen, instead of an invitation', () => {
+    const { get, page, choose } = visit();
+    choose('s-2pc-1');
+    get().toEnd();
+    expect(headlineScene(get()).invitation).toBeUndefined();
+    expect(markupIn(page, <Summary />)).toContain('In phase 1');
+  });
 
   it.each([
     ['s-2pc-1', 'Your turn: kill C mid-transfer.'],

@@ -51,7 +51,10 @@ describe('a scene names the pass that has written', () => {
     const tab = { isTabRun: true, untouchedTab: { victim: null } };
     const { quick, restingAt, end } = narrated(raft, 'run settled; leader set x 1; run settled', tab);
     const { keys } = quick();
-    expect(by('tabOpening', keys)).toHaveLength(1);
+    expect(by('withOpeningLines', keys).at(-1)).toBe('A majority has confirmed x = 1, so it is committed.');
+    const touched = narrated(raft, 'run settled; leader set x 1; run settled', { isTabRun: true }).quick();
+    expect(by('tabOpening', touched.keys)).toHaveLength(1);
+    expect(by('withOpeningLines', touched.keys)).toEqual([]);
     expect(by('invitationScene', [restingAt(keys.at(-1), end)])).toEqual(['Your turn: kill the leader.']);
   });
 

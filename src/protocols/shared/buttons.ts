@@ -1,4 +1,5 @@
 import type { UsualRequest } from '../../engine/contract/buttons';
+import type { Invitation } from '../../engine/contract/key-sentences';
 import type { ProcessId } from '../../engine/kernel/ids';
 import type { Facts, ProtocolTypes } from '../../engine/kernel/protocol';
 import type { Sentence } from '../../engine/kernel/sentence';
@@ -51,3 +52,13 @@ export function oneParticipant<P extends ProtocolTypes>(
 /** The processes that would still be up without this one. */
 export const othersUp = <P extends ProtocolTypes>({ processes }: World<P>, one: ProcessId): readonly ProcessId[] =>
   processes.filter(({ id, status }) => id !== one && status === 'up').map(({ id }) => id);
+
+/** Asks for Kill, and says how many of the voters a majority needs, unless it needs them all. */
+export function killWithMajority(
+  { processes }: { readonly processes: readonly unknown[] },
+  voters: readonly ProcessId[],
+): Invitation | null {
+  const [count, need] = [voters.length, majority(voters.length)];
+  const values = { need, count, hasNonVoters: processes.length > count };
+  return need < count ? { because: { id: 'story.invite.enough', values } } : null;
+}

@@ -1,5 +1,5 @@
 import type { Buttons } from '../../../../engine/contract/buttons';
-import { isRunning, type Running, type World } from '../../../../engine/kernel/world';
+import { isRunning, nameIn, type Running, type World } from '../../../../engine/kernel/world';
 import { buttonText, impossible, largestMinority, requestTo } from '../../../shared/buttons';
 import type { Paxos } from '../../model/state';
 import { say } from './parts';
@@ -26,6 +26,18 @@ export const buttons: Buttons<Paxos> = {
     return proposersIn(world).some(hasLearned) ? { type: 'decided' } : impossible(say('button.noProposer'));
   },
   requestFields: [{ label: buttonText('value'), word: 2 }],
+  /** A rival with another value shows why a chosen value stays. */
+  invitation(world) {
+    const request = buttons.request(world);
+    const chosen = proposersIn(world).find(hasLearned)?.state.context.learned ?? null;
+    const value = nextValue(world);
+    if (request.type !== 'possible' || chosen === null || chosen === value) return null;
+    const values = { name: nameIn(world, request.target), value, chosen };
+    return {
+      request: { says: say('invite.propose', values), command: request.command },
+      because: say('invite.propose.because', values),
+    };
+  },
 };
 
 const proposersIn = ({ processes, setup }: World<Paxos>): readonly Running<Paxos>[] =>

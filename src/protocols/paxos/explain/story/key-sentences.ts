@@ -1,7 +1,9 @@
-import type { ElectionPart, KeySentences } from '../../../../engine/contract/key-sentences';
+import type { ElectionPart, KeySentences, OpeningLines } from '../../../../engine/contract/key-sentences';
 import type { Claim, StorySentence } from '../../../../engine/contract/story';
+import { nameIn, type Setup } from '../../../../engine/kernel/world';
 import { bothLeaders, haveSameOldLeader, isPlainWait } from '../../../shared/faults/wait-lines';
 import { sharedKeySentences } from '../../../shared/key-sentences';
+import type { Paxos } from '../../model/state';
 import type { ClaimKind } from './kinds';
 import { say } from './parts';
 
@@ -29,15 +31,28 @@ const oneValue: Table = {
   learned: { covers: ['learned'] },
 };
 
-export const basicKeySentences: Table = {
-  ...oneValue,
-  asksMain: {},
-  prepares: { covers: ['counts'], isRelated: (own, later) => own.actor === later.actor },
-  counts: {},
-  proposes: {},
-  mustPropose: {},
-  backsOff: {},
-};
+const twoLines = ({ kind, says }: Claim): OpeningLines => ({
+  says: say(`opening.${kind}`, says.values),
+  because: say(`opening.${kind}.because`, says.values),
+});
+
+export function basicKeySentences(setup: Setup<Paxos>): Table {
+  const { proposers, quorums, main, ahead } = setup.config;
+  const [first, second] = proposers.map((id) => nameIn({ setup }, id));
+  const rivals = first && second ? say('opening.rivals', { first, second }) : null;
+  return {
+    ...oneValue,
+    opening: { opening: ({ says }) => rivals && { says, because: rivals } },
+    asksMain: {},
+    prepares: { covers: ['counts'], isRelated: (own, later) => own.actor === later.actor, opening: twoLines },
+    counts: {},
+    // A main proposer also proposes the values of others.
+    proposes: main === null && !ahead ? { opening: twoLines } : {},
+    chosen: { ...oneValue.chosen, ...(quorums.type === 'majority' && { opening: twoLines }) },
+    mustPropose: { says: line },
+    backsOff: {},
+  };
+}
 
 /** The repair of a collision stays whole, because only its reason says why that value wins. */
 export const fastKeySentences: Table = { ...oneValue, opened: {}, offers: {}, offersToo: {}, collision: {} };

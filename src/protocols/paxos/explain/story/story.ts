@@ -49,7 +49,7 @@ export const plainStory: Story<Paxos> = {
   face,
   ring,
   claims,
-  keySentences: () => basicKeySentences,
+  keySentences: basicKeySentences,
   place,
   tokens: (message) => named(messageName(message), marksOf(message)),
   fields: basicFields,

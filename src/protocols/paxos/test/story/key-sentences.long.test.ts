@@ -14,7 +14,7 @@ it.each([
     6,
     [
       'Phase 1, Prepare: P2 asks for promises for ballot 2.',
-      'P2 wanted y, and must propose x.',
+      'A promise reports x, so P2 must propose x, not y.',
       'P2 knows that x is chosen.',
     ],
   ],

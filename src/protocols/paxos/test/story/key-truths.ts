@@ -65,6 +65,11 @@ const truths = {
   'claim.learned': lastingTruths['claim.learned'],
   'claim.inVain': isOutOfReach,
   'key.chosen': lastingTruths['claim.chosen'],
+  'key.mustPropose': (past, { name, value, wanted }, { step }) =>
+    reached(past, 'accepted').some((each) => each.step < step && each.facts.value === value) &&
+    reached(past, 'proposed', name).some(
+      (each) => each.step === step && each.facts.value === value && each.facts.wanted === wanted,
+    ),
   'key.refuses': lastingTruths['claim.refuses'],
   'key.triesAgain': (past, { name, ballot }) => reached(past, 'prepared', name).at(-1).facts.ballot === ballot,
 

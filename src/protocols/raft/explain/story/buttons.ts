@@ -3,7 +3,14 @@ import { milliseconds } from '../../../../engine/kernel/ids';
 import { toArray } from '../../../../engine/kernel/vector';
 import { isRunning, processOf, type World } from '../../../../engine/kernel/world';
 import { asWord } from '../../../../engine/text/as-word';
-import { buttonText, impossible, largestMinority, othersUp, requestTo } from '../../../shared/buttons';
+import {
+  buttonText,
+  impossible,
+  killWithMajority,
+  largestMinority,
+  othersUp,
+  requestTo,
+} from '../../../shared/buttons';
 import { writeIn } from '../../model/commands';
 import type { Raft } from '../../model/state';
 import { leaderOf } from '../cluster';
@@ -37,6 +44,7 @@ export const buttons: Buttons<Raft> = {
     { label: buttonText('value'), word: 3 },
   ],
   longestWait: ({ setup }) => milliseconds(setup.config.electionTimeout[1]),
+  invitation: (world) => killWithMajority(world, overviewOf(world).voters),
   canSpareLeader(world) {
     const { leader, members } = overviewOf(world);
     return leader !== null && areEnough(members, othersUp(world, leader.id));

@@ -1,4 +1,4 @@
-import type { ElectionPart, KeySentence, KeySentences } from '../../../../engine/contract/key-sentences';
+import type { ElectionPart, KeySentence, KeySentences, OpeningLines } from '../../../../engine/contract/key-sentences';
 import type { Claim, StorySentence } from '../../../../engine/contract/story';
 import { bothLeaders, haveSameOldLeader, isPlainWait, oldLeaderIn } from '../../../shared/faults/wait-lines';
 import { sharedKeySentences } from '../../../shared/key-sentences';
@@ -10,6 +10,14 @@ type Row = KeySentence<Kind>;
 
 const line = (id: string, { says, because }: Claim): StorySentence =>
   say(`key.${id}`, { ...because?.values, ...says.values });
+
+const twoLines = (id: string, { says }: Claim): OpeningLines => ({
+  says: say(`opening.${id}`, says.values),
+  because: say(`opening.${id}.because`),
+});
+
+/** Whether the reason of a claim counts a majority of more than one server. */
+const hasMajority = ({ because }: Claim): boolean => Number(because?.values.need) > 1;
 
 const haveSame =
   (value: string) =>
@@ -71,6 +79,8 @@ export const keySentences: KeySentences<Kind> = {
   givesUp: { says: (claim) => line('givesUp', claim) },
   followsAgain: {},
   leads: {
+    says: (claim) => (hasMajority(claim) ? line('elected', claim) : claim.says),
+    opening: (claim) => (hasMajority(claim) ? twoLines('leads', claim) : null),
     covers: ['firstEntry', 'leads', 'waiting'],
     isRelated: (own, later) => (later.kind === 'waiting' ? haveSameOldLeader(own, later) : own.actor === later.actor),
     coversUnusual: haveSameOldLeader,
@@ -99,7 +109,7 @@ export const keySentences: KeySentences<Kind> = {
 
   'act.request': { covers: ['stores'] },
   stores: {},
-  committed: {},
+  committed: { opening: (claim) => (hasMajority(claim) ? twoLines('committed', claim) : null) },
   older: { saysUnusual: (claim) => (claim.because?.isGeneral ? null : line('survived', claim)) },
   mismatch: { covers: ['stepsBack'], isRelated: (own, later) => own.says.values.name === later.says.values.to },
   stepsBack: {},

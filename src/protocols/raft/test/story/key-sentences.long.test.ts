@@ -2,7 +2,12 @@ import { expect, it } from 'vitest';
 import { afterLastPress } from '../../../../../test/play/last-press';
 
 it.each([
-  ['kill', 8, 'leads', ['S5 dies.', 'S2 timed out first, and asks for votes.', 'S2 leads term 2.']],
+  [
+    'kill',
+    8,
+    'leads',
+    ['S5 dies.', 'S2 timed out first, and asks for votes.', 'A majority elected S2. Each server votes once per term.'],
+  ],
   ['write', 5, 'committed', ['A client asks S5: set x 1', 'x = 1 is committed at index 2.']],
   ['kill write restore', 6, 'caughtUp', ['S5 restarts.', 'S5 missed two entries. S2 sends them.', 'S5 has caught up.']],
   [
@@ -33,5 +38,8 @@ it('one sentence stands for all pre-votes of a minority', () => {
     'protocol: raft; seed: 1; config: {preVote: on, checkQuorum: on}',
     'kill restore split',
   );
-  expect(said.slice(-2)).toEqual(['S5 leads term 4.', 'S1 reaches no majority, so it starts no new term.']);
+  expect(said.slice(-2)).toEqual([
+    'A majority elected S5. Each server votes once per term.',
+    'S1 reaches no majority, so it starts no new term.',
+  ]);
 });

@@ -114,6 +114,11 @@ const truths: Readonly<Record<string, KeyTruth<Raft>>> = {
   'key.outdated': hasYielded,
   'key.alone': hasYielded,
   'claim.leads': ({ head: { world } }, { name, term }) => leads(world, name) && termOf(world, name) === term,
+  'key.elected': ({ head: { world }, milestones }, { name, term }) =>
+    leads(world, name) &&
+    termOf(world, name) === term &&
+    toArray(milestones).filter(({ milestone, facts }) => milestone === 'leaderElected' && facts.term === term)
+      .length === 1,
   'story.replaced': ({ head: { world } }, { leader, old }) =>
     leads(world, leader) && stateOf(world, old) === 'leader' && !leads(world, old),
   'key.futile': isAlone,

@@ -1,7 +1,14 @@
 import type { Buttons, UsualRequest } from '../../../../engine/contract/buttons';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import { isRunning, processOf, type World } from '../../../../engine/kernel/world';
-import { buttonText, impossible, largestMinority, othersUp, requestTo } from '../../../shared/buttons';
+import {
+  buttonText,
+  impossible,
+  killWithMajority,
+  largestMinority,
+  othersUp,
+  requestTo,
+} from '../../../shared/buttons';
 import { isQuorum } from '../../model/quorum-verifier';
 import type { ZooKeeper } from '../../model/state';
 import { leaderOf } from '../ensemble';
@@ -29,6 +36,10 @@ export const buttons: Buttons<ZooKeeper> = {
     { label: say('button.path'), word: 2 },
     { label: buttonText('value'), word: 3 },
   ],
+  invitation(world) {
+    const { config } = overviewOf(world);
+    return config.groups ? null : killWithMajority(world, config.voters);
+  },
   canSpareLeader(world) {
     const { leader, config } = overviewOf(world);
     return leader !== null && isQuorum(config, othersUp(world, leader.id));

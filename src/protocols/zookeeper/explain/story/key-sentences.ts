@@ -1,4 +1,4 @@
-import type { ElectionPart, KeySentence, KeySentences } from '../../../../engine/contract/key-sentences';
+import type { ElectionPart, KeySentence, KeySentences, OpeningLines } from '../../../../engine/contract/key-sentences';
 import type { Claim, StorySentence } from '../../../../engine/contract/story';
 import type { Facts } from '../../../../engine/kernel/protocol';
 import { sharedKeySentences } from '../../../shared/key-sentences';
@@ -18,6 +18,7 @@ export const keySentences = ({ config }: { readonly config: ZooKeeperConfig }): 
   ...voting(config.variant === 'paper' ? byLargerId : byContest),
   ...recovery,
   ...writes,
+  ...(config.voters.length > 1 && inOpening(config)),
   ...(config.voters.length > 1 && { 'act.start': { says: line('asksWhoLeads'), covers: ['votes'], isBrief: true } }),
   silent: {
     // An observer has no vote.
@@ -38,6 +39,19 @@ const naming =
   (lines: Readonly<Record<string, OneLine>>): OneLine =>
   (claim) =>
     lines[claim.because?.surprise ?? '']?.(claim) ?? null;
+
+const twoLines =
+  (id: string) =>
+  ({ says }: Claim): OpeningLines => ({
+    says: say(`opening.${id}`, says.values),
+    because: say(`opening.${id}.because`),
+  });
+
+/** Where votes count in groups, a quorum need not be a majority. */
+const inOpening = ({ groups }: ZooKeeperConfig): KeySentences<Kind> => ({
+  serves: { ...recovery.serves, opening: twoLines('serves') },
+  ...(!groups && { committed: { ...writes.committed, opening: twoLines('committed') } }),
+});
 
 const faults: KeySentences<Kind> = {
   'act.crash': {
