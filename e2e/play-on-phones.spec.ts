@@ -1,4 +1,4 @@
-import { claim, openPage, pressInHeader, server, showView, stage, toEnd } from './ensemble-page';
+import { claim, openPage, server, showView, stage, toEnd } from './ensemble-page';
 import { leastSideways, leastUpright, sideways, tablet, tapInSight, upright } from './phones';
 import { expect, type Page, test } from './test';
 
@@ -124,7 +124,8 @@ test.describe('a phone with an open view', () => {
 
   test('shows a line of a summary or a link whole, or not at all', async ({ page }) => {
     await openPage(page);
-    await pressInHeader(page, 'protocol-two-phase-commit');
+    // It ends on a note, so no invitation replaces its summary.
+    await page.goto('/#scenario=presumed-abort');
     await expect(server(page, 'C')).toBeVisible();
     await toEnd(page);
     await showView(page, 'time');

@@ -19,6 +19,14 @@ export interface CrashTable<P extends ProtocolTypes = ProtocolTypes> {
   readonly comparison?: string;
   /** After the leader's death, a repair would settle nothing. Only the next request shows the result. */
   readonly needsNextRequest?: true;
+  /** The page suggests it at the end of a run, until the user has seen its point. */
+  readonly question?: {
+    readonly asks: Sentence;
+    /** The id of the point that it plays. */
+    readonly point: string;
+    /** `struck` is the id of the point whose fault is the last act of the run. */
+    isDue(world: World<P>, struck: string | null): boolean;
+  };
   /** What a process has made of the request. Null if it takes no part, such as a client. */
   stateOf(process: Process<P>, progress: Progress<P>, fate: Fate | null): MemberState | null;
   /** Whether a protocol that decides only once has done so. */

@@ -109,7 +109,13 @@ rule('a result has its reason', [
   [
     threePhase,
     'C transfer 10; run voted; run 2ms; crash C',
-    /^All three have aborted\. \| Each timed out without PreCommit, and did not wait for C/,
+    /^All three have aborted\. \| Each timed out without PreCommit\. In 2PC, each would block\. .* no answer\.$/,
+  ],
+  // Here 2PC would have sent its decision.
+  [
+    threePhase,
+    'C transfer 10; run until C sends PreCommit; run 1ms; crash C',
+    /^All three have committed\. \| Each timed out with PreCommit, and did not wait for C/,
   ],
   [
     twoPhase,
@@ -120,7 +126,7 @@ rule('a result has its reason', [
   [
     'protocol: saga',
     'O order 2; rest; O order 2',
-    /^Order 2 is cancelled\. \| The account could not pay, so the stock was given back\.$/,
+    /^Order 2 is cancelled\. \| The account could not pay, so a new transaction compensated the first step\.$/,
   ],
 ]);
 

@@ -11,6 +11,7 @@ import type { PlayerState } from '../player/contract';
 import { isByHandNow } from '../player/run/by-hand';
 import { headlineScene } from '../player/story/played-run';
 import { currentScene, toldRun } from '../player/story/told-run';
+import { pointQuestion } from './point-question';
 
 /** The question that follows from the headline. Null in a run with as many steps as possible, because it takes no act. */
 export function nextQuestion(state: PlayerState): Claim['next'] {
@@ -29,7 +30,8 @@ export function nextQuestion(state: PlayerState): Claim['next'] {
 
 /** What to try next, whatever the sentence asks. Null before the last sentence. */
 export function questionAtEnd(state: PlayerState): WhatIf | null {
-  return isAtLastScene(state) ? whatNext(state.entry.story)(worldAtPlayhead(state)) : null;
+  if (!isAtLastScene(state)) return null;
+  return pointQuestion(state) ?? whatNext(state.entry.story)(worldAtPlayhead(state));
 }
 
 export const isAtLastScene = (state: PlayerState): boolean =>

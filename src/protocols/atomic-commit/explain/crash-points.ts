@@ -111,6 +111,12 @@ export const threePhaseTable: CrashTable<AtomicCommit> = {
     },
   ],
   followers: { role: 'participant', points: participantPoints('CanCommit', doCommit) },
+  // After the first kill, all participants agree. That must not look like a guarantee.
+  question: {
+    asks: say('ask.onePreCommit'),
+    point: 'precommit-to-one',
+    isDue: ({ setup }, struck) => struck === 'all-voted' && setup.config.participants.length > 1,
+  },
   stateOf,
 };
 

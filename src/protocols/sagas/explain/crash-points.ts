@@ -1,5 +1,6 @@
 import type { CrashPhase, CrashPoint, CrashTable, MemberState, Progress } from '../../../engine/contract/crash-point';
-import { isRunning, type Process, processOf } from '../../../engine/kernel/world';
+import { last } from '../../../engine/kernel/vector';
+import { isRunning, type Process, processOf, type World } from '../../../engine/kernel/world';
 import { carries, reached } from '../../shared/crash-points/progress';
 import {
   account,
@@ -11,7 +12,7 @@ import {
   services,
   stock,
 } from '../model/state';
-import { say } from './situation';
+import { diskOf, say } from './situation';
 
 const steps: CrashPhase = { name: say('story.phase.steps'), isDecided: false };
 const trying: CrashPhase = { name: say('story.phase.trying'), isDecided: false };
@@ -79,9 +80,23 @@ const points: Readonly<Record<Pattern, readonly CrashPoint<Shop>[]>> = {
   ],
 };
 
+/** Whether the newest order has ended because the account could not pay, and the shop can take another one. */
+function hasCompensated(world: World<Shop>): boolean {
+  const order = last(diskOf(world, orderService).orders);
+  return (
+    order?.status === 'cancelled' &&
+    recordOf(diskOf(world, account), order.id)?.state === 'refused' &&
+    diskOf(world, stock).free > 0 &&
+    world.processes.every(({ status }) => status === 'up')
+  );
+}
+
 export const crashTableOf = (pattern: Pattern): CrashTable<Shop> => ({
   request: 'order',
   points: points[pattern],
+  ...(pattern === 'saga' && {
+    question: { asks: say('story.ask.diesHalfway'), point: 'stock-taken', isDue: hasCompensated },
+  }),
   stateOf,
 });
 

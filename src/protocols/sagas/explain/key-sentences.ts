@@ -1,9 +1,9 @@
-import type { KeySentences } from '../../../engine/contract/key-sentences';
+import type { KeySentences, OpeningLines } from '../../../engine/contract/key-sentences';
 import type { Claim, StorySentence } from '../../../engine/contract/story';
 import type { Setup } from '../../../engine/kernel/world';
 import type { ActKind } from '../../shared/act-claims';
 import { sharedKeySentences } from '../../shared/key-sentences';
-import type { Milestone, Pattern, Shop } from '../model/state';
+import { type Milestone, type Pattern, type Shop, stock } from '../model/state';
 import { say } from './situation';
 
 type Table = KeySentences<Milestone | ActKind | 'idle'>;
@@ -15,6 +15,11 @@ const line = ({ kind, says }: Claim): StorySentence => say(`story.key.${kind}`, 
 /** The line tells only the milestone's own reason. A wait or a failed order can have replaced that. */
 const lineWithCause = (claim: Claim): StorySentence | null =>
   claim.because?.surprise === claim.kind ? line(claim) : null;
+
+const opening = (id: string, { says: { values } }: Claim): OpeningLines => ({
+  says: say(`story.opening.${id}`, values),
+  because: say(`story.opening.${id}.because`, values),
+});
 
 const common: Table = {
   ...sharedKeySentences,
@@ -38,7 +43,15 @@ const undoing: Table = {
 };
 
 const tables: Readonly<Record<Pattern, Table>> = {
-  saga: { ...undoing, 'act.request': { covers: ['begun'] }, begun: {}, applied: {}, compensated: {} },
+  saga: {
+    ...undoing,
+    idle: { opening: (claim) => opening('idle', claim) },
+    'act.request': { covers: ['begun'] },
+    begun: {},
+    applied: { opening: (claim) => opening(claim.actor === stock ? 'stock' : 'account', claim) },
+    compensated: { says: line },
+    completed: { opening: ({ says }) => ({ says, because: say('story.opening.completed.because') }) },
+  },
   tcc: {
     ...undoing,
     begun: { says: line, covers: ['tried'] },

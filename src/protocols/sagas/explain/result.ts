@@ -3,6 +3,7 @@ import type { Claim, Past } from '../../../engine/contract/story';
 import type { Sentence } from '../../../engine/kernel/sentence';
 import { last, toArray } from '../../../engine/kernel/vector';
 import type { Reached } from '../../../engine/kernel/world';
+import { unusual } from '../../shared/key-sentences';
 import { account, orderService, recordOf, type Shop, services, stock } from '../model/state';
 import { diskOf, say } from './situation';
 
@@ -19,7 +20,8 @@ export function result(past: Past<Shop>, lastClaim: Claim): Result | null {
   const says = say('story.outcome', { order: order.id, status: order.status });
   // A call that comes late or twice is the point of its run.
   const oddCall = ['empty', 'late', 'repeated'].includes(lastClaim.kind) ? lastClaim.says : null;
-  if (order.status === 'cancelled') return { says, because: oddCall ?? whyCancelled(milestones), includesFate: true };
+  if (order.status === 'cancelled')
+    return { says, because: oddCall ?? whyCancelled(milestones, asked.outcome?.type !== 'lost'), includesFate: true };
   const isDone = services.every((each) =>
     ['applied', 'confirmed'].includes(recordOf(diskOf(world, each), order.id)?.state ?? ''),
   );
@@ -27,7 +29,8 @@ export function result(past: Past<Shop>, lastClaim: Claim): Result | null {
   return isDone ? { says, because: oddCall ?? usual, includesFate: true } : null;
 }
 
-function whyCancelled(milestones: readonly Reached[]): Sentence | null {
+/** If the client has got no answer, the line must have room to say that too. */
+function whyCancelled(milestones: readonly Reached[], hasWholeLine: boolean): Sentence | null {
   const cause = milestones.find(({ milestone }) => milestone === 'cancelling')?.facts.cause;
   const by = (...names: readonly string[]) =>
     milestones.filter(({ milestone }) => names.includes(milestone)).map(({ process }) => process);
@@ -40,6 +43,7 @@ function whyCancelled(milestones: readonly Reached[]): Sentence | null {
           ? 'account'
           : 'stock'
       : cause;
+  if (hasWholeLine && reason === 'account' && by('compensated').includes(stock)) return say('story.result.compensated');
   const undone = by('compensated', 'released');
   const returned = undone.includes(stock)
     ? undone.includes(account)
@@ -48,5 +52,8 @@ function whyCancelled(milestones: readonly Reached[]): Sentence | null {
     : undone.includes(account)
       ? 'money'
       : 'nothing';
-  return reason === null ? null : say('story.result.cancelled', { reason, returned });
+  if (reason === null) return null;
+  const why = say('story.result.cancelled', { reason, returned });
+  // A tab whose first order times out must end on that, and not on an invitation.
+  return reason === 'timeout' ? unusual(why) : why;
 }

@@ -133,6 +133,7 @@ const checks = {
   'key.confirming': (facts) => hasStatus('confirming')(facts) && allAre('tried', 'confirmed')(facts),
   'key.refused': (facts) => checks.refused(facts) && checks['why.refused'](facts),
   'key.cancelling': (facts) => checks.cancelling(facts) && checks['why.cancelling'](facts),
+  'key.compensated': (facts) => checks.compensated(facts),
   'key.repeated': (facts) => checks.repeated(facts) && checks['why.repeated'](facts),
   'key.rejected': (facts) => answersIn(facts).includes('BUSY'),
   'key.applied': (facts) => checks.applied(facts) && hasFree(facts) && facts.free < 0,

@@ -32,7 +32,7 @@ it('a saga says why it cancels, and what it gives back', () => {
   expect(linesOf('saga', 'O order 4').slice(2)).toEqual([
     'A cannot give 120: it has only 100.',
     'A service said No, so O cancels order 1.',
-    'S adds 4 back, and has 5.',
+    'S compensates: a new transaction adds 4 back.',
     'Order 1 is cancelled.',
   ]);
 });

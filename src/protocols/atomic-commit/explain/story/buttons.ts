@@ -2,6 +2,7 @@ import type { Buttons } from '../../../../engine/contract/buttons';
 import { buttonText, oneParticipant, requestTo } from '../../../shared/buttons';
 import { coordinatorNow } from '../../model/processes';
 import type { AtomicCommit } from '../../model/state';
+import { say } from './parts';
 
 export const buttons: Buttons<AtomicCommit> = {
   role: () => 'coordinator',
@@ -10,4 +11,5 @@ export const buttons: Buttons<AtomicCommit> = {
   requestName: buttonText('transfer'),
   request: (world) => requestTo(world, world.setup.config.coordinator, 'transfer 10'),
   requestFields: [{ label: buttonText('amount'), word: 2 }],
+  invitation: ({ setup }) => ({ because: say('opening.invitation', { count: setup.config.participants.length }) }),
 };

@@ -1,4 +1,4 @@
-import type { KeySentences } from '../../../../engine/contract/key-sentences';
+import type { KeySentence, KeySentences } from '../../../../engine/contract/key-sentences';
 import type { Claim, StorySentence } from '../../../../engine/contract/story';
 import type { Setup } from '../../../../engine/kernel/world';
 import { sharedKeySentences } from '../../../shared/key-sentences';
@@ -23,14 +23,20 @@ function lineFor(...surprises: readonly string[]): OneLine {
   };
 }
 
+/** The two lines of a phase in the opening of a tab. Variants that do the same for another purpose differ in `why`. */
+function opening(id: string, why = 'because'): NonNullable<KeySentence['opening']> {
+  return ({ says: { values } }) => ({
+    says: say(`opening.${id}`, values),
+    because: say(`opening.${id}.${why}`, values),
+  });
+}
+
 const voting: readonly ClaimKind[] = ['yes', 'yes.book', 'allYes'];
 /** A participant does what was decided. If it did the opposite, its claim would be an alarm. */
 const obeying: readonly ClaimKind[] = ['told.commit', 'told.abort', 'untouched', 'answered'];
 
 const common: Table = {
   ...sharedKeySentences,
-  idle: { says: line('idle') },
-  transfer: { covers: voting },
   queued: { covers: voting },
   refuse: {},
   yes: { says: line('yes'), covers: voting },
@@ -57,25 +63,31 @@ const common: Table = {
 
 const twoPhase: Table = {
   ...common,
-  commit: { says: line('commit'), covers: obeying },
+  idle: { says: line('idle'), opening: opening('idle') },
+  transfer: { covers: voting, opening: opening('votes') },
+  commit: { says: line('commit'), covers: obeying, opening: opening('decides') },
   forgets: { says: line('forgets'), covers: obeying },
 };
 
+const threePhase: Table = { ...common, idle: { says: line('idle'), opening: opening('idle', 'threePhase') } };
+
 const book: Table = {
-  ...common,
+  ...threePhase,
+  transfer: { covers: voting, opening: opening('asks') },
   'yes.book': { covers: voting },
-  precommits: { says: line('precommits'), covers: ['precommitted.book'] },
+  precommits: { says: line('precommits'), covers: ['precommitted.book'], opening: opening('precommits') },
   'precommitted.book': {},
-  commit: { says: line('commit.book'), covers: obeying },
+  commit: { says: line('commit.book'), covers: obeying, opening: opening('commits') },
   'timer.commit': { says: line('timer.commit') },
   'timer.abort': { says: line('timer.abort') },
 };
 
 const skeen: Table = {
-  ...common,
-  precommits: { says: line('precommits'), covers: ['precommitted.skeen'] },
+  ...threePhase,
+  transfer: { covers: voting, opening: opening('votes', 'skeen') },
+  precommits: { says: line('precommits'), covers: ['precommitted.skeen'], opening: opening('precommits', 'skeen') },
   'precommitted.skeen': {},
-  commit: { says: line('commit.skeen'), covers: obeying },
+  commit: { says: line('commit.skeen'), covers: obeying, opening: opening('commits') },
   withoutSome: { says: line('withoutSome'), covers: obeying },
   takesOver: { says: line('takesOver') },
   spreads: {},
@@ -86,7 +98,10 @@ const skeen: Table = {
 const tables: Readonly<Record<CommitConfig['variant'], Table>> = {
   'presumed-nothing': twoPhase,
   'presumed-abort': twoPhase,
-  'presumed-commit': { ...twoPhase, commit: { says: line('commit.presumed'), covers: ['forgets', ...obeying] } },
+  'presumed-commit': {
+    ...twoPhase,
+    commit: { says: line('commit.presumed'), covers: ['forgets', ...obeying], opening: opening('decides', 'presumed') },
+  },
   book,
   skeen,
 };

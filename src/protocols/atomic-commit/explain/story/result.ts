@@ -1,5 +1,6 @@
 import type { Result } from '../../../../engine/contract/result';
 import type { Claim } from '../../../../engine/contract/story';
+import { stepIndex } from '../../../../engine/kernel/ids';
 import { actorOf, worldAt } from '../../../../engine/kernel/run';
 import type { Sentence } from '../../../../engine/kernel/sentence';
 import { toArray } from '../../../../engine/kernel/vector';
@@ -77,8 +78,18 @@ function timers(past: CommitPast, { milestones }: Course): Sentence | null {
   const rule = decisions[0]?.milestone === 'committed' ? 'timeout-commits' : 'ready-times-out';
   const isByTimers =
     decisions.length === participants.length && decisions.every((each) => rulesIn(choiceBefore(past, each)).has(rule));
-  const values = { hasPreCommit: rule === 'timeout-commits', coordinator: nameIn(past, coordinator) };
-  return isByTimers ? say('result.timers', values) : null;
+  if (!isByTimers) return null;
+  if (wouldBlockTwoPhase(past, milestones)) return say('result.unblocked');
+  return say('result.timers', { hasPreCommit: rule === 'timeout-commits', coordinator: nameIn(past, coordinator) });
+}
+
+/** Whether the coordinator has died in phase 1, before any participant timed out, and is still dead. */
+function wouldBlockTwoPhase(past: CommitPast, milestones: readonly Milestone[]): boolean {
+  const { coordinator } = past.setup.config;
+  const isPastVoting = milestones.some(({ milestone }) => milestone === 'preCommitted' || milestone === 'decided');
+  const then = processOf(worldAt(past, milestones.find(isDecision)?.step ?? stepIndex(0)), coordinator);
+  const now = processOf(past.head.world, coordinator);
+  return !isPastVoting && !isRunning(then) && !isRunning(now) && then?.incarnation === now?.incarnation;
 }
 
 /** A coordinator without a record of the transfer answers with the outcome that its variant presumes. */
