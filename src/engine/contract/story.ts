@@ -131,7 +131,7 @@ export interface Claim<Kind extends string = string> {
   /** At most 85 characters, 40 in Chinese. */
   readonly because: StorySentence | null;
   /** Null: the claim belongs to the chapter before it. Until the user gets there, the title `ID` reads `ID.ahead`, or “Later”. */
-  readonly chapter: Sentence | null;
+  readonly chapter: ChapterTitle | null;
   /** The step of the event that it tells. If the same happens again, it is news again. A situation has no step. */
   readonly step?: StepIndex;
   /** It tells several acts, so it replaces the general sentences from this step on. */
@@ -189,6 +189,9 @@ export interface Waiting {
   readonly keeps: readonly string[];
   isAtRest(): boolean;
 }
+
+/** A speaker's notes are stored by the number of their chapter. A title that `sharesNotes` with the one before it shifts no number. */
+export type ChapterTitle = Sentence & { readonly sharesNotes?: true };
 
 export interface NamedEntry extends Pick<Cell, 'slot' | 'era'> {
   readonly process: ProcessId;

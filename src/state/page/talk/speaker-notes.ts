@@ -4,7 +4,7 @@ import type { Translate } from '../../../engine/i18n/translator';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
 import { actorOf, rewind } from '../../../engine/kernel/run';
 import type { Sentence } from '../../../engine/kernel/sentence';
-import { at, last } from '../../../engine/kernel/vector';
+import { at, last, type Vector } from '../../../engine/kernel/vector';
 import { nameIn } from '../../../engine/kernel/world';
 import type { AnyTrace } from '../../../engine/runs/any-trace';
 import { runLine } from '../../../engine/runs/command-line';
@@ -101,10 +101,17 @@ function notedRun(state: ShownRun, name: string, t: Translate, isIdle: boolean, 
     now: answer?.now ?? (scene === null ? { says: '', because: '' } : noted(scene)),
     next: next === null ? null : noted(next),
     nextChapter: (next && said(run.chapters[chapterOf(next) + 1]?.title)) || null,
-    chapter: `${chapter}.${run.chapters[chapter]?.title?.id}`,
+    chapter: notesKey(run.telling.scenes, scene),
     question: question === null ? null : { says: said(askedIn(question)), because: answerTo(question) },
     rule: scene === null ? null : ruleBehind(state, scene, t),
   };
+}
+
+/** The storage keeps the speaker's own notes under this key, so it must stay the same for each step of a run. */
+function notesKey(scenes: Vector<Scene>, scene: Scene | null): string {
+  const chapters = chaptersOf(scenes, ({ sharesNotes }) => !sharesNotes);
+  const number = chapters.findIndex((each) => scene !== null && each.scenes.includes(scene));
+  return `${number}.${chapters[number]?.title?.id}`;
 }
 
 type Next = NonNullable<Claim['next']>;

@@ -281,7 +281,7 @@ function serving({ past, step, world, actor }: Event): Claim | null {
   return claimOf(fate?.kind ?? 'serves', id, fate?.values ?? { name, epoch: role.epoch }, {
     isKey: fate !== null,
     ...(fate === null && { because: isLate ? surprise('oldLeader', { name: nameIn(world, actor) }) : because }),
-    chapter: first ? say('chapter.serves', { name }) : null,
+    chapter: isLate ? null : { ...say('chapter.serves', { name }), ...(!first && { sharesNotes: true }) },
     about: about(id),
     // A lost write stays on the other side of a cut until the network heals.
     next: fate !== null && hasCutLink(world) ? remedy(world) : ifDies(world, id),
