@@ -1,9 +1,8 @@
 import { type JSX, type PropsWithChildren, useLayoutEffect, useRef } from 'react';
 import { textWidth } from '../../engine/text/text-width';
-import { isChanged } from '../../state/player/branches/branches';
 import { isUsersTurn } from '../../state/player/run/by-hand';
-import { headingIn } from '../../state/player/story/heading';
 import { shownInvitation } from '../../state/player/story/played-run';
+import { summaryOf } from '../../state/player/story/summary';
 import { usePlayer } from '../../state/player/use-player';
 import { useIsOver, useStoryMeasures } from '../layout/use-story';
 import { useAsked } from './asking';
@@ -20,11 +19,7 @@ export function useIsAtRest(): boolean {
 /** The last claim need not answer the question of a run, but its summary does. It is empty before the end, in a changed run, and below an invitation. */
 export function useSummary(): string {
   const isAtRest = useIsAtRest();
-  return usePlayer((state) =>
-    !isAtRest || isChanged(state) || shownInvitation(state) !== null
-      ? ''
-      : headingIn(state.scenario, state.language).summary,
-  );
+  return usePlayer((state) => (isAtRest && shownInvitation(state) === null ? summaryOf(state) : ''));
 }
 
 /** Lines break between words, so they are not quite full. */

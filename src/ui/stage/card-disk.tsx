@@ -9,6 +9,7 @@ import { emptyLine, firstFitting, type Line } from './line-of-parts';
 import { columnMark, eraClass, fitsColumn, Mark } from './mark';
 import { Arriving, Pieces } from './pieces';
 import { middleOf } from './row';
+import { isQuoted } from './use-pointed';
 
 /** Between the log, the marks and the text. */
 const apart = 8;
@@ -178,8 +179,11 @@ export function namedCells(props: Pick<CardProps, 'place' | 'words' | 'pointed'>
     place.cells.every((cell) => cell.era === era);
   // A command that is in the log twice must not seem to be there once.
   const isCopy = ({ writes }: Cell): boolean => writes !== undefined && writes === place.cells.find(isPointed)?.writes;
+  // These names must not take the room of an entry that has a ring.
+  const quoted = place.cells.some(isPointed) ? '' : (pointed?.quoted ?? '');
+  const isNamed = ({ writes }: Cell): boolean => writes !== undefined && isQuoted(writes, quoted);
   return place.cells.map((cell) =>
-    isPointed(cell) || isCopy(cell) || keepsName(cell)
+    isPointed(cell) || isCopy(cell) || keepsName(cell) || isNamed(cell)
       ? { ...cell, label: nameOf(cell), isRinged: isPointed(cell) }
       : cell,
   );

@@ -9,6 +9,7 @@ import { currentTrace } from '../../engine/runs/selectors';
 import { facesIn } from '../../engine/story/faces-in';
 import { isMoving } from '../../state/player/playback/is-moving';
 import { stagePosition } from '../../state/player/position';
+import { summaryOf } from '../../state/player/story/summary';
 import type { ToldRun } from '../../state/player/story/told-run';
 import { usePlayer, usePlayerStore } from '../../state/player/use-player';
 import { useReducedMotion } from '../hooks/reduced-motion';
@@ -84,7 +85,9 @@ export function Cards({
     usePlayer((present) => (isMoving(present) ? null : stagePosition(present).playhead)) ??
     shownInstant(player.getState(), isCalm);
   const claim = useScene()?.claim;
-  const pointed = usePointed({ world, story, claim }, places, isNumbered);
+  // The summary shows only at the end. A command that it names must not vanish for the last sentence before that.
+  const summary = usePlayer(summaryOf);
+  const pointed = usePointed({ world, story, claim }, places, isNumbered, summary);
   const logs = alignedLogs(
     row.boxes.map((box, i) => ({ box, row, sizes, words, place: places[i] as Place, pointed: pointed?.[i] ?? null })),
   );

@@ -198,3 +198,13 @@ it('says that a cut loses messages, because Raft sends datagrams', () => {
   const markup = cardsOf('---\nprotocol: raft\n---\nrun settled\nisolate leader', { width: 1440, height: 900 });
   expect(markup).toContain(createTranslator('en')('story.sky.whyLost'));
 });
+
+it.each([
+  ['the summary', 'summary: "All have x = 1."\n', '', 5],
+  ['a note', '', 'note "Look. All have x = 1."', 5],
+  ['no text', 'summary: "All have x = 10, and max = 1."\n', '', 0],
+])('spells out a committed write that %s names', (_, summary, note, count) => {
+  const commands = `run settled\nleader set x 1\nrun settled\n${note || 'note "That is all."'}`;
+  const markup = cardsOf(`---\nprotocol: raft\n${summary}---\n${commands}`, { width: 1366, height: 650 });
+  expect(markup.match(/class="token-text"[^>]*>1 \| x = 1</g) ?? []).toHaveLength(count);
+});
