@@ -59,6 +59,22 @@ test('the cluster gets an observer, a size and a variant, and other screens lead
   await expect(title).toHaveText('6 servers');
 });
 
+test('the header names the variant of 2PC, and has room for it on a phone', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('/#scenario=s-2pc-1');
+  const cluster = page.getByTestId('open-cluster');
+  await expect(cluster).toHaveText('3 participants, asking only C');
+  await expect(page.getByTestId('variant')).toHaveCount(0);
+  await page.setViewportSize({ width: 667, height: 340 });
+  await expect(page.locator('.header-start').getByTestId('open-cluster')).toBeVisible();
+  const [{ x, width }, course] = [await cluster.boundingBox(), await page.getByTestId('open-course').boundingBox()];
+  expect(x + width).toBeLessThanOrEqual(course.x + 1);
+  await page.setViewportSize({ width: 360, height: 560 });
+  await expect(cluster).toHaveCount(0);
+  await expect(page.getByTestId('open-runs').getByText('asking only C')).toBeVisible();
+  await expect(page.getByTestId('variant')).toHaveCount(0);
+});
+
 test('the logo gives a clean start, Back returns, and tried presets are not saved', async ({ page }) => {
   await openPage(page);
   await openTab(page, 'raft');

@@ -2,7 +2,7 @@ import { beforeAll, describe, expect, it, vi } from 'vitest';
 import { entries } from '../../src/cli/entries';
 import { setupOf } from '../../src/engine/experiments/own-setup';
 import { createTranslator } from '../../src/engine/i18n/translator';
-import { conditionsOf, membersOf } from '../../src/engine/runs/cluster-name';
+import { conditionsOf, membersOf, variantOf } from '../../src/engine/runs/cluster-name';
 import { clusterOf } from '../../src/engine/runs/resized-cluster';
 import { currentTrace, worldAtPlayhead } from '../../src/engine/runs/selectors';
 import { addServer, removeServer } from '../../src/state/page/change-members';
@@ -45,6 +45,14 @@ describe('the name of a cluster', () => {
       entries,
     );
     expect(membersOf(cluster).map(({ values }) => values)).toEqual([{ of, count }]);
+  });
+
+  it.each(['en', 'zh-CN'])('has a short text for each variant of 2PC and 3PC, in %s', (language) => {
+    const asking = sourceOf('asking', '---\n{protocol: two-phase-commit, config: {cooperation: on}}\n---\n');
+    const variants = [...tabSources, asking].flatMap((source) => variantOf(clusterOf(source, entries)) ?? []);
+    const texts = new Set(variants.map((variant) => createTranslator(language)(variant)));
+    expect(texts.size).toBe(6);
+    for (const text of texts) expect(text).toMatch(/^[^.$]{4,17}$/);
   });
 
   it('has no condition in the run of a tab', () => {

@@ -41,6 +41,7 @@ export interface Portrait<P extends ProtocolTypes> {
   readonly quiet: readonly string[];
 }
 
+/** Unless it has a `name`, the text `ID.short` follows the members in the name of the cluster. */
 export interface VariantName extends Sentence {
   /** The text that replaces the name of the protocol. */
   readonly name?: string;

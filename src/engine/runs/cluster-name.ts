@@ -20,6 +20,12 @@ export function membersOf({ entry: { sizing }, setup }: Cluster): readonly Sente
     .map(({ of, count }) => ({ id: 'story.size.count', values: { of, count } }));
 }
 
+/** "asking only C". A variant that renames the protocol belongs to that name instead. */
+export function variantOf({ entry, setup }: Cluster): Sentence | null {
+  const variant = entry.portrait.variant(setup);
+  return variant === null || variant.name !== undefined ? null : { id: `${variant.id}.short`, values: variant.values };
+}
+
 /** A link or a disk is slow if it can take this many times as long as by default. */
 const slowFactor = 2;
 

@@ -7,7 +7,7 @@ import { useOpenTab } from '../hooks/run-library';
 import { late } from '../late/late';
 import { MenuButton } from './menu-button';
 import { ProtocolTabs } from './protocol-tabs';
-import { useClusterName, useMembers } from './use-cluster-name';
+import { useClusterName, useVariant } from './use-cluster-name';
 import type { HeaderRoom } from './use-header-room';
 
 const RunList = late(async () => (await import('./run-list')).RunList, Fragment);
@@ -33,7 +33,8 @@ export function RunMenu({ room: { hasTabs, isWide, isPhone }, isPair }: RunMenuP
   // The title of such a run only repeats what Cluster says.
   const ofResized = isWide ? t('story.runs.resized') : cluster;
   const title = isPair ? t('story.runs.choose') : id === resizedId ? ofResized : ownTitle || name;
-  // On a phone, the protocol alone stands for its first run.
+  // On a phone, the protocol and its variant stand for its first run.
+  const variant = useVariant();
   const hasTitle = isWide || isPair || id !== tab?.healthyRun;
   const menu = (close: () => void): JSX.Element => (
     <section className="header-menu run-menu">
@@ -55,7 +56,11 @@ export function RunMenu({ room: { hasTabs, isWide, isPhone }, isPair }: RunMenuP
       <strong className="header-name" data-repeated={title.startsWith(name) || undefined}>
         <span>{isPhone && tab && name.length > longestPhoneName ? tab.name : name}</span>
       </strong>{' '}
-      {hasTitle && <span className="header-title">{title}</span>}
+      {(hasTitle || variant) && (
+        <span className="header-title" data-variant={!hasTitle || undefined}>
+          {hasTitle ? title : variant}
+        </span>
+      )}
     </MenuButton>
   );
 }
@@ -64,8 +69,7 @@ export function RunMenu({ room: { hasTabs, isWide, isPhone }, isPair }: RunMenuP
 export function ClusterMenu({ room: { isPhone }, isPair }: RunMenuProps): JSX.Element {
   const t = useWords();
   const name = t('story.header.cluster');
-  const [members, whole] = [useMembers(), useClusterName()];
-  const content = isPhone ? members : whole;
+  const content = useClusterName(!isPhone);
   const menu = (close: () => void): JSX.Element => (
     <section className="header-menu cluster-menu">
       <ClusterFields close={close}>
