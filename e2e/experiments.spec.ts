@@ -79,6 +79,7 @@ test.describe('on a phone', () => {
     await button(page, 'Ask the checker ›').tap();
     await button(page, '‹ Back to the chart').tap();
     await expect(button(page, 'Back to the run')).toBeVisible();
+    await expect(page.getByRole('link', { name: 'Back to the run' })).toHaveCount(0);
     await whenDone(page);
     const { x, y } = await page.locator('[data-lane=ok] [data-dots] > *').nth(3).boundingBox();
     await page.touchscreen.tap(x + 2, y + 10);

@@ -98,7 +98,7 @@ test.describe('on a phone', () => {
 });
 
 test('each kind of result from the course opens its own place', async ({ page }) => {
-  const backToPlay = async () => {
+  const backToRun = async () => {
     await page.getByTestId('course').getByTestId('open-play').click();
     await expect(page.getByTestId('course')).toHaveCount(0);
   };
@@ -115,7 +115,7 @@ test('each kind of result from the course opens its own place', async ({ page })
   });
 
   await test.step('a stop of a lesson', async () => {
-    await backToPlay();
+    await backToRun();
     await page.keyboard.type('/Try freezes 60, and leaves the rest available');
     const result = page.getByTestId('find-lesson-tcc-and-sagas');
     await expect(result).toContainText(/stop \d+/, whenIndexed);
@@ -126,7 +126,7 @@ test('each kind of result from the course opens its own place', async ({ page })
   });
 
   await test.step('the key points of a question, which count as no attempt', async () => {
-    await backToPlay();
+    await backToRun();
     await page.keyboard.type('/What is a chroot?');
     const result = page.getByTestId('find-points-clients-with-a-chroot');
     await expect(result).toContainText('makes one znode the root of a client', whenIndexed);
@@ -136,7 +136,7 @@ test('each kind of result from the course opens its own place', async ({ page })
   });
 
   await test.step('the answer of a flash card, which leads to its lesson', async () => {
-    await backToPlay();
+    await backToRun();
     await page.keyboard.type('/modes of Seata');
     await page.getByTestId('find-lesson-tcc-and-sagas').click(whenIndexed);
     await expect(page.getByTestId('points-tcc-and-sagas.seata-modes')).toContainText(

@@ -184,3 +184,10 @@ describe('the suggestion', () => {
     },
   );
 });
+
+it('names O on the button of a saga, because no card is called the coordinator', () => {
+  const state = clusterOf('protocol: saga', 'crash O').getState();
+  const { name, effect } = buttonsOf(state).find(({ id }) => id === 'kill');
+  expect(name).toEqual({ id: 'story.button.killNamed', values: { name: 'O' } });
+  expect(effect.reason).toEqual({ id: 'story.button.noneToKill', values: { name: 'O' } });
+});

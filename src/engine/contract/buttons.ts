@@ -8,6 +8,8 @@ import type { Invitation } from './key-sentences';
 export interface Buttons<P extends ProtocolTypes> {
   /** What people call the process that is in charge. */
   role(world: World<P>): 'leader' | 'coordinator' | 'proposer';
+  /** No card shows that role, so Kill has the name of the process. */
+  readonly killsByName?: boolean;
   /** The process that has this role now. */
   leader(world: World<P>): ProcessId | null;
   /** The processes that "Split" cuts off. `leader` is null unless it runs. */

@@ -23,6 +23,8 @@ interface HeaderProps {
   readonly menuButtons?: ReactNode;
   /** The way back. It replaces the logo. */
   readonly link?: ReactNode;
+  /** That way leads to the run, so the header needs no second one of the same name. */
+  readonly linksToRun?: boolean;
   /**
    * The menus of a run, in the row or in a line below it. With them, the header lies in the room that the run's layout leaves free.
    * Otherwise it sticks to the page.
@@ -34,7 +36,7 @@ interface HeaderProps {
 
 /** The one row above every screen: the protocols, the way to the run, the sections, the search and the menu. */
 export function Header(props: HeaderProps): JSX.Element {
-  const { children, tools = [], menuButtons, link, run, hidesNotices } = props;
+  const { children, tools = [], menuButtons, link, linksToRun, run, hidesNotices } = props;
   const t = useWords();
   const section = useSection();
   const room = useHeaderRoom(Boolean(link));
@@ -51,9 +53,9 @@ export function Header(props: HeaderProps): JSX.Element {
           {hasLogo ? <LogoButton /> : link}
           {hasTabs && <ProtocolTabs className="tabs protocol-tabs" />}
           {run?.inRow}
-          {leadsBack && (
+          {leadsBack && !linksToRun && (
             <SectionLink section="play" className={buttonClass('plain', 'header-back')}>
-              {t('story.header.back')}
+              {t('story.back')}
             </SectionLink>
           )}
         </div>

@@ -96,7 +96,7 @@ export function Cover({ id, label, title, tools = [], choices, first, main, chil
           </Button>
         </header>
       ) : (
-        <Header tools={tools} link={back}>
+        <Header tools={tools} link={back} linksToRun={backId === factsOf(sections.play).backId}>
           {row}
         </Header>
       )}

@@ -7,6 +7,7 @@ import { diskOf, say } from './situation';
 
 export const buttons: Buttons<Shop> = {
   role: () => 'coordinator',
+  killsByName: true,
   leader: () => orderService,
   minority: (world) =>
     oneParticipant(

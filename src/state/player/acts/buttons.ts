@@ -71,13 +71,15 @@ function listButtons(story: Story<ProtocolTypes>, world: AnyWorld, server: Proce
   const named = buttons.leader(world);
   const leader = named !== null && isRunning(processOf(world, named)) ? named : null;
   const role = buttons.role(world);
-  const kill = leader === null ? disabled('noLeader', { role }) : acting([{ type: 'crash', process: leader }]);
+  const name = buttons.killsByName && named !== null ? nameIn(world, named) : null;
+  const noLeader = name === null ? disabled('noLeader', { role }) : disabled('noneToKill', { name });
+  const kill = leader === null ? noLeader : acting([{ type: 'crash', process: leader }]);
   const stopped: UsualRequest | null =
     server === null || processOf(world, server)?.status === 'up'
       ? null
       : { type: 'impossible', reason: say('serverStopped', { name: nameIn(world, server) }), target: server };
   return [
-    { id: 'kill', name: say('kill', { role }), effect: kill },
+    { id: 'kill', name: name === null ? say('kill', { role }) : say('killNamed', { name }), effect: kill },
     requestButton('write', buttons.requestName, stopped ?? buttons.request(world, server)),
     { id: 'split', name: say('split'), effect: split(world, buttons.minority(world, leader)) },
     { id: 'restore', name: say('restore'), effect: restore(world, story) },
