@@ -115,6 +115,13 @@ describe('a report', () => {
     ]);
   });
 
+  it('has the variant next to the protocol with which its title begins', async () => {
+    const title = 'Two-phase commit, three participants: C crashes. All are blocked.';
+    expect(await written('---\nprotocol: two-phase-commit\n---\nrun 1ms', 'markdown', { title })).toMatch(
+      /^# Two-phase commit \(.+\), three participants: C crashes\. All are blocked\.\n/,
+    );
+  });
+
   it('counts each step that it folds', async () => {
     const report = await written(idle, 'markdown');
     const counts =

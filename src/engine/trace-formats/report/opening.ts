@@ -38,8 +38,11 @@ export function* opening(run: ReportedRun, title: string, { from, to }: StepRang
 }
 
 export function titleOf({ trace, entry, words }: ReportedRun, given: string): Extract<Block, { type: 'title' }> {
-  const { name, variant, title } = withoutRepeats({ ...protocolNameIn(entry, trace, words), title: given.trim() });
-  const protocol = variant === '' ? name : words('export.report.aside', { text: name, aside: variant });
+  const named = protocolNameIn(entry, trace, words);
+  const { name, variant, title } = withoutRepeats({ ...named, title: given.trim() });
+  // If the title begins with the protocol, the variant follows that, and not its last sentence.
+  const [text, rest] = name.startsWith(named.name) ? [named.name, name.slice(named.name.length)] : [name, ''];
+  const protocol = variant === '' ? name : words('export.report.aside', { text, aside: variant }) + rest;
   if (title === '') return { type: 'title', protocol: '', text: protocol, inOneLine: protocol };
   const inOneLine = words('export.handout.variant', { name: protocol, variant: title });
   return { type: 'title', protocol, text: title, inOneLine };
