@@ -276,6 +276,15 @@ start S1 with voters S1\nstart S2 with voters S2\nrun 2s\ncrash S2`;
     expect(texts[0]).not.toBe(texts[1]);
   });
 
+  it('ends a run for comparison with its conclusion, once', async () => {
+    const scenario = '---\nservers: 3\n---\nrun settled\ncrash leader\nrun settled';
+    const [trace, { entry }, words] = [traceOf(scenario), scriptOf(scenario, entries), createTranslator('en')];
+    const others = [{ title: 'Other', trace, entry, notes: [], range: {} }];
+    const [, other] = (await written(idle, 'markdown', { others, parts: ['summary'] })).split('**Other**');
+    const { says, because } = conclusionOf(trace, entry, 'en');
+    expect(other.split(words(says)).slice(1)).toEqual([` ${words(because)}\n`]);
+  });
+
   it('counts no server that joins later, and tells a forced list without the stop that it needs', async () => {
     const setup = 'raft; servers: 2; spares: 1; later: {S3: S1}';
     const summary = summaryOf(await played(setup, 'crash S2; run 1s; crash S1; start S1 with voters S1; run 1s'));

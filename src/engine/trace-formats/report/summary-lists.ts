@@ -1,3 +1,4 @@
+import { rewind } from '../../kernel/run';
 import { at, toArray } from '../../kernel/vector';
 import { withNotes } from '../../narration/notes';
 import { rulesOffText } from '../../story/rules-off';
@@ -5,6 +6,7 @@ import { tellInParts } from '../../story/telling';
 import { clipped, isIn, wholeRun } from '../step-range';
 import type { WriteOptions } from '../write-options';
 import { type Block, type Blocks, heading, joined, pausing, type RichText, spansOf } from './blocks';
+import { printedConclusion } from './printed-conclusion';
 import type { ReportedRun } from './reported-run';
 import { stateAfter } from './state-table';
 import { isSameMoment, type SummaryLine, sentencesText, summaryOf } from './summary';
@@ -79,8 +81,8 @@ function withoutRepeats(items: readonly RichText[]): readonly RichText[] {
 
 const textOf = (run: ToldRange, line: SummaryLine): string => sentencesText(withReceivers(run, line), run.words);
 
-/** Each of them in short: its acts, its points, and how each act ends. */
-export function* otherRuns(run: ReportedRun, { others = [], annotator }: WriteOptions): Blocks {
+/** Each of them in short: its acts, its points, how each act ends, and its conclusion. */
+export function* otherRuns(run: ReportedRun, { others = [], annotator, language = 'en' }: WriteOptions): Blocks {
   const { words } = run;
   const blocks: Block[] = [];
   for (const { title, trace, entry, notes, range } of others) {
@@ -100,7 +102,17 @@ export function* otherRuns(run: ReportedRun, { others = [], annotator }: WriteOp
     if (lines.length === 0) continue;
     const rulesOff =
       trace.setup === run.trace.setup ? '' : rulesOffText({ portrait: entry.portrait, setup: trace.setup }, words);
-    blocks.push({ type: 'list', lead: title, items: [...(rulesOff ? [rulesOff] : []), ...itemsOf(other, lines)] });
+    const end = printedConclusion({ ...other, trace: rewind(trace, other.range.to) }, language);
+    const ending = end
+      ? [[{ text: sentencesText([end.says, end.because], words), isBold: end.tone === 'broken' }]]
+      : [];
+    // The conclusion takes the place of a line with its headline.
+    const earlier = lines.filter(({ says }) => JSON.stringify(says) !== JSON.stringify(end?.says));
+    blocks.push({
+      type: 'list',
+      lead: title,
+      items: [...(rulesOff ? [rulesOff] : []), ...itemsOf(other, earlier), ...ending],
+    });
   }
   if (blocks.length > 0) yield* [heading(words('export.report.others')), ...blocks];
 }
