@@ -71,7 +71,7 @@ const isSameList = ({ done: a }: ActLine, { done: b }: ActLine): boolean =>
 /** No sentence of the story names all servers of a removal or a forced list. */
 function ownSentence({ trace }: ReportedRun, fault: Omit<UserFault, 'event'>): UserFault {
   const names = fault.victims.map((id) => nameIn(trace, id));
-  return { ...fault, event: { id: `export.report.title.${fault.type}`, values: { names, count: names.length } } };
+  return { ...fault, event: { id: `export.report.title.${fault.type}`, values: { names, namesCount: names.length } } };
 }
 
 /** Such as "ZooKeeper, five servers: the leader crashes, then the network splits". The size is that at the first fault. */
@@ -118,10 +118,10 @@ function phraseOf({ trace, entry: { story }, words }: ReportedRun, fault: UserFa
   const world = worldAt(trace, firstStep - 1);
   const leads = victims.length === 1 && type !== 'far' && story.buttons?.leader(world) === victims[0];
   const role = victims.length === 0 ? 'network' : (leads && story.buttons?.role(world)) || 'none';
-  const values: Facts = { type, role, names: victims.map((id) => nameIn(trace, id)), count: victims.length };
+  const values: Facts = { type, role, names: victims.map((id) => nameIn(trace, id)), namesCount: victims.length };
   const { done } = line;
-  if (done.type !== 'forget') return words('export.report.title.fault', { ...values, loss: '' });
+  if (done.type !== 'forget') return words('export.report.title.fault', { ...values, deed: '' });
   const count = forgottenCount(trace.protocol, processOf(world, done.process)?.disk.stable, done);
-  const loss = words('exchange.forget', { what: done.what, count });
-  return words('export.report.title.fault', { ...values, loss, ...(count === 0 && { type: 'inVain' }) });
+  const deed = words('exchange.forget', { what: done.what, count });
+  return words('export.report.title.fault', { ...values, deed, ...(count === 0 && { type: 'inVain' }) });
 }
