@@ -57,7 +57,10 @@ async function packPage(dist) {
 /** @type {(part: [name: string, files: import('./packed-files.mjs').Files]) => Promise<string>} */
 async function partElement([name, files]) {
   const packed = await Promise.all(
-    [...files].map(async ([path, content]) => [path, (await promisify(deflateRaw)(content)).toString('base64')]),
+    [...files].map(async ([path, content]) => [
+      path,
+      (await promisify(deflateRaw)(content, { level: 9 })).toString('base64'),
+    ]),
   );
   return `<script type="application/json" data-part="${name}">${JSON.stringify(Object.fromEntries(packed))}</script>`;
 }
