@@ -130,6 +130,8 @@ describe('a card', () => {
     [withClient, 'crash S1; crash S2; run 1s', 'A', /voters/, false],
     [paxos, '', 'P2', /P2 propose/, true],
     [paxos, '', 'A1', /propose/, false],
+    [paxos, '', 'A1', /slow disk/, true],
+    [paxos, '', 'L1', /disk|wipe/, false],
     ['protocol: two-phase-commit', '', 'P2', /from P2/, true],
   ])('with %s, after "%s", of %s offers %s: %s', (setup, commands, card, command, isOffered) => {
     const offered = offersAfter(setup, commands).cards.find(({ name }) => name === card).commands;
@@ -155,3 +157,12 @@ it.each(clusters)(
     }
   },
 );
+
+it.each([
+  ['A1', true],
+  ['L1', false],
+])('says of the death of %s in Paxos that its disk remains: %s', (name, hasDisk) => {
+  const { getState } = clusterOf(paxos, `crash ${name}`);
+  const { claim } = toArray(toldRun(getState()).telling.scenes).findLast(({ claim }) => claim.kind === 'act.crash');
+  expect(claim.because?.id === 'story.act.crash.because').toBe(hasDisk);
+});

@@ -18,7 +18,7 @@ export function reasonFor(riddle: Riddle, run: LiveRun, whole: AnyTrace): readon
   // Why nobody leads, the last sentence says best. But a story with clients is about them.
   const { world } = whole.head;
   const ending = scenes.at(-1);
-  const hasClients = world.processes.some((process) => run.entry.story.place(process, world).isDiskless);
+  const hasClients = world.processes.some(({ kind }) => kind === 'client');
   if (answer === 'nobody' && !hasClients && ending?.claim.because && !isAboutRequest(ending, whole))
     return saidBy(ending.claim);
   if (answer === 'nobody' || answer === riddle.read(run.past))

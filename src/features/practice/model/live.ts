@@ -132,7 +132,7 @@ function exerciseAbout(run: LiveRun, past: AnyTrace, hint: readonly Sentence[], 
     label: labels?.[name] ?? sentence(`live.${kind}.${name}`, values),
     not: null,
   }));
-  const options = [...(input === 'process' ? processesLike(answer, { entry, trace: past }) : []), ...own];
+  const options = [...(input === 'process' ? processesLike(answer, { trace: past }) : []), ...own];
   return {
     ...{ source: null, topic: null, kind: input, title: asks, entry, scenario: '', whole, theme: themeOf(riddle) },
     prompts: [{ input, past, asks, hint, options, answer, accepts: equalTo(answer) }],
@@ -173,7 +173,7 @@ function surprises(entry: ProtocolEntry, past: AnyTrace, seed: number): readonly
   const chief = Object.values(dialect.roles)[0]?.(world) ?? null;
   const others = shuffled(running, seed, 'others').flatMap(({ id }) => (id === chief ? [] : [id]));
   const fault = (verb: 'crash' | 'isolate', ids: readonly ProcessId[]): Deed => faultIn(past, verb, ids);
-  const hasClients = world.processes.some((process) => story.place(process, world).isDiskless);
+  const hasClients = world.processes.some(({ kind }) => kind === 'client');
   const command = story.write(world, hasClients ? null : chief);
   const writing = (...faults: readonly Deed[]) =>
     command === null ? [] : [[...faults, { command, says: sentence('live.write') }]];

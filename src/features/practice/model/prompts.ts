@@ -111,11 +111,11 @@ function mixed(staged: Staged, solution: string, attempt = 0): readonly Option[]
 }
 
 /** A server cannot be the answer to a question about clients. */
-export function processesLike(name: string, { entry, trace }: Pick<Course, 'entry' | 'trace'>): readonly Option[] {
+export function processesLike(name: string, { trace }: Pick<Course, 'trace'>): readonly Option[] {
   const { world } = trace.head;
   const all = world.processes.map((each) => ({
     name: nameIn(world, each.id),
-    isClient: entry.story.place(each, world).isDiskless,
+    isClient: each.kind === 'client',
   }));
   const isClient = all.find((each) => each.name === name)?.isClient;
   return all.flatMap((each) =>

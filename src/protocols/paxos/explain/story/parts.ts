@@ -243,6 +243,9 @@ export function latestClaim<P extends ProtocolTypes>(
   const act = { ...said, step: done.step };
   if (act.kind === 'act.alreadyDown') return act;
   const { type } = done.act;
+  // The usual reason is about the disk, which a learner does not have.
+  if (done.act.type === 'crash' && processOf(past.head.world, done.act.process)?.kind === 'learner')
+    return tellAct({ ...act, because: null });
   const isAboutLinks = ['partition', 'cut', 'heal'].includes(type);
   return isAboutLinks
     ? { ...act, because: say(`because.${type === 'heal' ? 'heal' : 'cut'}`, act.says.values) }

@@ -95,6 +95,7 @@ function placeNow(member: Member, world: World<Paxos>): Place {
     era: isAcceptor && promised > 0 ? promised : 'none',
     ...(isAcceptor ? laneOf(promised, accepted) : {}),
     ...(isAcceptor && isSaving && { hasArrow: true }),
+    ...(member.kind === 'learner' && { isDiskless: true }),
   };
   if (context === null) return own;
   if (isWaiting) return { ...own, stance: [say('stance.waits')] };
