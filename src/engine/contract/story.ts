@@ -58,8 +58,6 @@ export interface Story<P extends ProtocolTypes> extends Results<P> {
   readonly terms?: readonly Term[];
   /** The present period, for the time line: "epoch 1", "cannot write". */
   period(world: World<P>): PeriodName;
-  /** How far the decision has got, in a protocol without a lasting leader. Null if none was asked for. */
-  outcome?(past: Past<P>): Sentence | null;
   readonly receipts?: Receipts<P>;
   /** What to try at the end of a run, if the protocol knows something better than a crash of its leader. */
   offer?(world: World<P>): WhatIf | null;

@@ -36,11 +36,6 @@ export const story: Story<Shop> = {
   ring: (process) => ringOf(process, 'answer', say('story.ring')),
   tallies: () => [],
   period: (world) => say(`story.period.${diskOf(world, orderService).calls.length > 0 ? 'open' : 'quiet'}`),
-  outcome({ head: { world } }) {
-    const order = last(diskOf(world, orderService).orders);
-    const isAsked = order !== undefined && last(world.requests)?.request.type === 'order';
-    return isAsked ? say('story.outcome', { order: order.id, status: order.status }) : null;
-  },
   result,
   harm(past) {
     const [present] = alarms(past);

@@ -15,7 +15,6 @@ import { keySentences } from './key-sentences';
 import type { Claim } from './kinds';
 import { lateDecision } from './late-decision';
 import { newsOf } from './news';
-import { outcome } from './outcome';
 import { say } from './parts';
 import { period } from './period';
 import { place } from './place';
@@ -39,7 +38,6 @@ export const story: Story<AtomicCommit> = {
   follows,
   tallies,
   period,
-  outcome,
   result,
   harm,
   standing: ({ head: { world } }) =>

@@ -1,5 +1,4 @@
 import type { Story, Token } from '../../../../engine/contract/story';
-import { toArray } from '../../../../engine/kernel/vector';
 import { isRunning, nameIn } from '../../../../engine/kernel/world';
 import { general, named, voteToken } from '../../../shared/story';
 import { firstBalance } from '../../model/commit/protocol';
@@ -47,12 +46,6 @@ const plain: Story<PaxosCommit> = {
       : general('story.end.noneBlocked', {}),
   result,
   asides: ['commits', 'undoes', 'abortsUnasked', 'reads'],
-  outcome({ head: { world }, milestones }) {
-    if (!hasBegun(world)) return null;
-    const decided = toArray(milestones).find(({ milestone }) => milestone === 'decided')?.facts.decision;
-    const [saved = 'open'] = world.processes.flatMap((each) => stableOf(each).outcome ?? []);
-    return say('outcome.transfer', { state: decided ?? saved });
-  },
   lastRequest(world) {
     const { participants, leaders } = world.setup.config;
     const running = world.processes.filter(({ status }) => status === 'up');

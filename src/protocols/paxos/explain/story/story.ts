@@ -63,7 +63,6 @@ export const plainStory: Story<Paxos> = {
       .filter((tally) => isUnderWay(tally, world));
     return proposing.length > 0 ? proposing : open;
   },
-  outcome,
   standing: outcome,
   result,
   period(world) {
