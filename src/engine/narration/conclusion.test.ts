@@ -88,6 +88,17 @@ rule('a process that is stuck comes before the result', [
   ['protocol: raft', 'crash all; start S1 with voters S1; run 1s; start S4; run 2s', /^The leader keeps being deposed/],
 ]);
 
+it('does not end on the votes of an election that nobody can win', () => {
+  const faults = 'crash S1; cut S2 -> S3; timer S3 electionTimeout in 0ms; run 8ms';
+  const { trace, entry } = openScenario(
+    sourceOf('run', `---\n{${raft}}\n---\nrun settled\n${faults.replaceAll('; ', '\n')}\n`),
+    { entries },
+  );
+  expect(createTranslator('en')(conclusionOf(trace, entry, 'en').says)).toBe(
+    'No quorum is left, so no write can commit.',
+  );
+});
+
 rule('no harm is reported only of a whole cluster', [
   [raft, 'forget S2 vote; start S2', /^No harm so far/],
   [raft, 'crash S3; rest; forget S2 vote; start S2', /^S1 leads term 1\. \| S2 was made to forget its vote/],

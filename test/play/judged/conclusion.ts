@@ -33,7 +33,9 @@ const tellsStuck = /block|wait|stuck|So far|[Nn]o (side|quorum|majority|server)|
 function isStuck(past, { story, dialect, portrait }) {
   const { world } = past.head;
   if (isByHand(world)) return false;
-  if (portrait.catalogue !== 'atomic-commit') return story.receipts?.availability?.(world) === 'stuck';
+  // Without a lasting leader, a cluster needs its quorum only for a request.
+  const needsQuorum = story.elections !== undefined || toArray(world.requests).some(({ outcome }) => outcome === null);
+  if (portrait.catalogue !== 'atomic-commit') return needsQuorum && story.receipts?.availability?.(world) === 'stuck';
   return dialect.isSettled(past) && world.processes.some((each) => isBlocked(world, each));
 }
 

@@ -9,6 +9,7 @@ import { createPlayer } from '../../../src/state/player/create-player';
 import { stillClock } from '../../../src/state/player/player-fixture';
 import { sourceOf } from '../../../src/state/player/source-fixture';
 import { tabSources } from '../network-fixture';
+import { savedPlay } from '../saved-play';
 import { anyPlay } from './any-play';
 import { faultsOfConclusion } from './conclusion';
 import { forced } from './forced';
@@ -62,4 +63,16 @@ it.each(readdirSync(folder))('the run %s has no false sentence', (name) => {
   const { getState } = createPlayer({ entries, scenarios: [source] }, stillClock(), { isWorkbench: false });
   getState().seekStep(getState().scriptEnd);
   expect(falseSentences(toldSentences(getState()), judges)).toEqual([]);
+});
+
+it('a conclusion is rejected if it hides a disagreement, or names another leader', () => {
+  const faultsOf = (name, says) => {
+    const { trace, entry } = savedPlay(name);
+    return faultsOfConclusion(trace, entry, { says, because: null, tone: 'plain' }).join();
+  };
+  const resent = { id: 'story.resent', values: { name: 'C', what: 'doCommit' } };
+  expect(faultsOf('acts-after-disagreement', resent)).toContain('hides a broken property');
+  expect(faultsOf('commit-never-arrives', { id: 'story.end.stillLeads', values: { name: 'S1' } })).toContain(
+    'is false',
+  );
 });

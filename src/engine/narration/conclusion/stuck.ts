@@ -3,7 +3,7 @@ import { isByHand } from '../../kernel/by-hand';
 import { last, toArray } from '../../kernel/vector';
 import { mostRounds } from '../../story/failed-rounds';
 import { timeoutKind } from '../../story/timeout-claims';
-import { type Ending, endsOnDetail, type Headline, reworded } from './ending';
+import { type Ending, endsOnDetail, fitting, type Headline, joined, reworded, say } from './ending';
 import { resultOfRequest } from './result';
 
 /** Who cannot go on. While a leader commits, those that it cannot reach belong to the result. */
@@ -11,8 +11,8 @@ export function stuckProcess(ending: Ending): Headline | null {
   const { past, entry, lastClaim, wait } = ending;
   if (isByHand(past.head.world)) return null;
   if (lastClaim.namesCause) return { claim: lastClaim };
-  const deposed = deposedLeaders(ending);
-  if (deposed !== null || wait === null) return deposed;
+  const futile = deposedLeaders(ending) ?? futileElection(ending);
+  if (futile !== null || wait === null) return futile;
   if (entry.story.receipts?.availability?.(past.head.world) === 'writable') return null;
   if (wait.keeps.includes(lastClaim.kind) && !endsOnDetail(ending)) return { claim: lastClaim };
   const result = resultOfRequest(ending);
@@ -25,6 +25,21 @@ export function stuckProcess(ending: Ending): Headline | null {
 /** Whether a claim says who is stuck. */
 export const tellsWait = ({ kind, goal }: Claim, wait: Waiting | null): boolean =>
   kind === 'waiting' || goal === 'blocked' || (wait !== null && [...wait.explains, ...wait.keeps].includes(kind));
+
+/** If messages pass only one way, nobody waits for anybody. The last step of an election would look like progress. */
+function futileElection(ending: Ending): Headline | null {
+  const { past, entry, lastClaim, wait } = ending;
+  const isRoutine = wait === null && Boolean(entry.story.electionPart?.(lastClaim));
+  if (!isRoutine || entry.story.receipts?.availability?.(past.head.world) !== 'stuck') return null;
+  return {
+    claim: reworded(
+      ending,
+      'standing',
+      say('noQuorum'),
+      joined(fitting([lastClaim.says, lastClaim.because], ending.words)),
+    ),
+  };
+}
 
 /** Elections that succeed can go on forever too, if each winner is deposed. The newest one would look like a healthy cluster. */
 function deposedLeaders(ending: Ending): Headline | null {
