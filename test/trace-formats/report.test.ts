@@ -115,6 +115,13 @@ describe('a report', () => {
     ]);
   });
 
+  it('has the variant next to the protocol with which its title begins', async () => {
+    const title = 'Two-phase commit, three participants: C crashes. All are blocked.';
+    expect(await written('---\nprotocol: two-phase-commit\n---\nrun 1ms', 'markdown', { title })).toMatch(
+      /^# Two-phase commit \(.+\), three participants: C crashes\. All are blocked\.\n/,
+    );
+  });
+
   it('counts each step that it folds', async () => {
     const report = await written(idle, 'markdown');
     const counts =
@@ -267,6 +274,15 @@ start S1 with voters S1\nstart S2 with voters S2\nrun 2s\ncrash S2`;
       expect(texts.at(-1)).toBe(`${words('export.report.conclusion')}\n\n**${words(says)}**\n\n- ${words(because)}\n`);
     }
     expect(texts[0]).not.toBe(texts[1]);
+  });
+
+  it('ends a run for comparison with its conclusion, once', async () => {
+    const scenario = '---\nservers: 3\n---\nrun settled\ncrash leader\nrun settled';
+    const [trace, { entry }, words] = [traceOf(scenario), scriptOf(scenario, entries), createTranslator('en')];
+    const others = [{ title: 'Other', trace, entry, notes: [], range: {} }];
+    const [, other] = (await written(idle, 'markdown', { others, parts: ['summary'] })).split('**Other**');
+    const { says, because } = conclusionOf(trace, entry, 'en');
+    expect(other.split(words(says)).slice(1)).toEqual([` ${words(because)}\n`]);
   });
 
   it('counts no server that joins later, and tells a forced list without the stop that it needs', async () => {
