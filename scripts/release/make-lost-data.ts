@@ -83,7 +83,7 @@ export async function makeForgetCalls(folder: string): Promise<readonly Call[]> 
   return calls;
 }
 
-/** After each of these, the page offers “Can lost data do harm?”. ZooKeeper answers with a prepared run. */
+/** After each of these, the page offers “Can it do harm?”. ZooKeeper answers with a prepared run. */
 const harmlessLosses = [
   { protocol: 'raft', scenario: 'raft-healthy', commands: forget('S2', 'vote') },
   { protocol: 'paxos', scenario: 'paxos-one-value', commands: forget('A1', 'accepted') },
@@ -91,7 +91,7 @@ const harmlessLosses = [
   { protocol: 'zookeeper', scenario: 'main-job', commands: ['wipe S2', 'start S2', 'run settled'] },
 ] as const;
 
-/** The link of each run that “Can lost data do harm?” plays, and what the browser has stored then. */
+/** The link of each run that “Can it do harm?” plays, and what the browser has stored then. */
 export async function makeHarmRuns(
   visit: Visit,
 ): Promise<{ readonly links: readonly Samples['links'][]; readonly saved: readonly Samples['saved-runs'][] }> {

@@ -11,7 +11,7 @@ export interface Inquiry {
   readonly goal: string | null;
   /** The rule of “What does this break?”. */
   readonly rule: RuleId | null;
-  /** A position in the model's `lossTrials`, for “Can lost data do harm?”. */
+  /** A position in the model's `lossTrials`, for “Can it do harm?”. */
   readonly loss?: number;
   /** Goals that the user has typed. They are about `own`. */
   readonly sought?: Sought;

@@ -11,7 +11,7 @@ import { markupIn } from '../../../ui/page/page-fixture';
 import { HarmDialog } from './harm-dialog';
 import { startSearch } from './use-search';
 
-it('“Can lost data do harm?” names its bounds if it has found nothing', () => {
+it('“Can it do harm?” names its bounds if it has found nothing', () => {
   const { entry, model, question } = lossPlan(planFor('raft', null), 0);
   // Without a restart, the forgotten vote is harmless.
   const harmless = { ...question, bounds: { ...question.bounds, restarts: 0 } };

@@ -12,7 +12,7 @@ import type { Checker } from './checker-ports';
 import { openPreparedRun } from './open-prepared-run';
 import { useHarmSearch } from './use-harm-search';
 
-/** “Can lost data do harm?” It shows the search, and gives way to the harmful run. Closing it cancels the search. */
+/** “Can it do harm?” It shows the search, and gives way to the harmful run. Closing it cancels the search. */
 export function HarmDialog({ checker }: { readonly checker: Checker }): JSX.Element | null {
   const page = usePageStore();
   const player = usePlayerStore();
