@@ -39,7 +39,10 @@ it('names the chosen value, which need not be that of the dead proposer', async 
   pressButton(player.getState(), 'kill');
   player.getState().toEnd();
   expect(textsOf(narrationOf(player.getState()).quick().keys)).toEqual(
-    expect.arrayContaining([expect.stringContaining('must propose x, not y'), 'P1 loses power just after x is chosen.']),
+    expect.arrayContaining([
+      expect.stringContaining('must propose x, not y'),
+      'P1 loses power just after x is chosen.',
+    ]),
   );
 });
 
