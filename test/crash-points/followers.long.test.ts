@@ -177,7 +177,9 @@ describe('the story', () => {
     );
     pressButton(get(), 'restore');
     get().toEnd();
-    expect(english(headlineScene(get()).claim.because)).toBe('P3 found its Yes on disk, was in doubt, and asked C.');
+    const { says, because } = headlineScene(get()).claim;
+    expect(english(says)).toBe('All three have committed.');
+    expect(english(because)).toContain('P3 found its Yes on disk, was in doubt, and asked C.');
   });
 
   it.each(['zookeeper', 'raft', 'multi'])('of %s says that a quorum remains', async (kind) => {

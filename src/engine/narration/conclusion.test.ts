@@ -166,3 +166,9 @@ it('puts the fate of a chosen request on top of the same sentences', () => {
     '“set x 1” was confirmed, and it took effect. | S1 still leads. A quorum remains without S2.',
   );
 });
+
+it.each(['45ms', '200ms', '1s'])('ends on the result of a repair after %s, if the client had its answer', (wait) => {
+  expect(conclusion(twoPhase, `C transfer 10; run voted P3; crash P3; run ${wait}; start P3`, 0)).toMatch(
+    /^All three have aborted\. \| P3 found its Yes on disk/,
+  );
+});

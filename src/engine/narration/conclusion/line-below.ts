@@ -4,9 +4,10 @@ import { isOutsideAssumptions } from '../../kernel/assumptions';
 import { isByHand } from '../../kernel/by-hand';
 import type { RequestId } from '../../kernel/ids';
 import type { Sentence } from '../../kernel/sentence';
+import { last } from '../../kernel/vector';
 import { nameIn, processOf } from '../../kernel/world';
 import { fateSentence, fatesSentence, isNews } from '../../story/fate-sentences';
-import { isOpen } from '../../story/interrupted';
+import { isOpen, isRepair } from '../../story/interrupted';
 import { brokenAssumption } from './broken-assumption';
 import { type Ending, fitting, type Headline, joined, say } from './ending';
 import { tellsWait } from './stuck';
@@ -41,6 +42,9 @@ export function withFateOnTop(headline: Headline, ending: Ending, request: Reque
   const chosen = receipts.find(({ id }) => id === request);
   if (chosen === undefined || needsBothLines(claim, ending) || claim.survived !== undefined) return null;
   if (isOpen(chosen) && tellsWait(claim, wait)) return null;
+  // The client knew that fate before the repair, so the user now asks what the repair has led to.
+  const done = last(ending.past.interventions);
+  if (done && isRepair(done.act) && !isNews(chosen) && Number(chosen.heardAt) < done.step) return null;
   const others = receipts.filter((each) => each !== chosen && isNews(each));
   const also = others.length > 0 ? fatesSentence('also', others, words) : null;
   const result = includes?.request === request ? includes.rest : claim.says;
