@@ -271,7 +271,7 @@ start S1 with voters S1\nstart S2 with voters S2\nrun 2s\ncrash S2`;
       const report = await written(scenario, 'markdown', { words, language, range: { from: 0, to } });
       const { says, because } = conclusionOf(rewind(trace, to), entry, language);
       texts.push(report.split('\n## ')[1]);
-      expect(texts.at(-1)).toBe(`${words('export.report.conclusion')}\n\n**${words(says)}**\n\n- ${words(because)}\n`);
+      expect(texts.at(-1)).toBe(`${words('story.conclusion')}\n\n**${words(says)}**\n\n- ${words(because)}\n`);
     }
     expect(texts[0]).not.toBe(texts[1]);
   });

@@ -1,4 +1,3 @@
-import { createTranslator } from '../../engine/i18n/translator';
 import { ownValue } from '../../engine/kernel/own-value';
 import { pdfIn } from '../../engine/lessons/file-head';
 import { embedLink, iframeText } from '../../engine/sharing/embed-query';
@@ -47,11 +46,8 @@ const linkedView = (page: PageStore): LinkedView =>
 
 async function fileOfRun(page: PageStore): Promise<FileToSave | Refused> {
   const made = await linkToRun(page, '');
-  if (!made.ok) return made;
-  const state = currentState(page);
-  const { runFileName } = await import('../../features/share/ui/export/run-file-name');
-  const name = runFileName(state, createTranslator(state.language));
-  return { ok: true, link: made.link, pdf: null, title: state.title, name };
+  const run = currentState(page);
+  return made.ok ? { ok: true, link: made.link, pdf: null, title: run.title, run } : made;
 }
 
 async function fileOfPlace(page: PageStore, place: Route): Promise<FileToSave | Refused> {

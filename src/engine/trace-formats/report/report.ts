@@ -70,7 +70,7 @@ function* conclusion(run: ToldRange, { language = 'en' }: WriteOptions): Blocks 
   const { trace, words, range } = run;
   const claim = range.to < range.from ? null : printedConclusion({ ...run, trace: rewind(trace, range.to) }, language);
   if (claim === null) return;
-  yield heading(words('export.report.conclusion'));
+  yield heading(words('story.conclusion'));
   yield { type: 'list', lead: words(claim.says), items: claim.because ? [words(claim.because)] : [] };
 }
 

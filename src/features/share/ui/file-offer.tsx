@@ -1,4 +1,5 @@
 import { type JSX, useEffect, useState } from 'react';
+import { createTranslator } from '../../../engine/i18n/translator';
 import { useWords } from '../../../engine/i18n/use-words';
 import type { Sentence } from '../../../engine/kernel/sentence';
 import type { Refused } from '../../../engine/sharing/one-file/content';
@@ -70,8 +71,14 @@ async function saveHtmlFile(file: FileToSave): Promise<Outcome> {
   const loaded = await loadTemplate();
   const written = loaded.ok ? writeHtmlFile(loaded.template, file.title, file) : loaded;
   if (!written.ok) return written;
-  const name = `${file.name ?? fileNameOf(file.title)}.html`;
+  const name = `${await nameOf(file)}.html`;
   saveFile(name, new Blob([written.bytes], { type: 'text/html' }));
   const megabytes = (written.bytes.length / 1e6).toFixed(1);
   return { ok: true, status: { id: 'share.file.saved', values: { name, megabytes } } };
+}
+
+async function nameOf({ run, title }: FileToSave): Promise<string> {
+  if (run === undefined) return fileNameOf(title);
+  const { runFileName } = await import('./export/run-file-name');
+  return runFileName(run, createTranslator(run.language));
 }

@@ -1,6 +1,7 @@
 import type { Sentence } from '../../../engine/kernel/sentence';
 import type { Content, Refused } from '../../../engine/sharing/one-file/content';
 import type { Route } from '../../../state/page/route';
+import type { PlayerState } from '../../../state/player/contract';
 
 /** A link, or the reason why there is none. */
 export type MadeLink =
@@ -26,8 +27,8 @@ export interface EmbedWishes {
 export interface FileToSave extends Content {
   readonly ok: true;
   readonly title: string;
-  /** Of the file, without its extension. By default, the words of the title. */
-  readonly name?: string;
+  /** The file of a run is named after its protocol and what the user has done. Any other file is named after its title. */
+  readonly run?: PlayerState;
   readonly warnings?: readonly Sentence[];
 }
 
