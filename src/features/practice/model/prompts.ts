@@ -117,7 +117,7 @@ export function processesLike(name: string, { trace }: Pick<Course, 'trace'>): r
     name: nameIn(world, each.id),
     isClient: each.kind === 'client',
   }));
-  const isClient = all.find((each) => each.name === name)?.isClient;
+  const isClient = all.find((each) => each.name === name)?.isClient ?? false;
   return all.flatMap((each) =>
     each.isClient === isClient ? { name: each.name, label: { en: each.name }, not: null } : [],
   );
