@@ -112,7 +112,7 @@ test('the checker says what it has not checked, and a long search can be cancell
   await answer.getByRole('button', { name: 'Try it with a slow write' }).click();
   await expect(answer).toContainText(/these bounds: 0 crashes.*1 slow write/, { timeout: 60_000 });
   await answer.getByRole('listitem').last().scrollIntoViewIfNeeded();
-  await expect(page.getByRole('dialog').getByRole('link', { name: 'Play' })).toBeInViewport();
+  await expect(page.getByRole('dialog').getByRole('link', { name: 'Back to the run' })).toBeInViewport();
 });
 
 test('the time line marks when the run was decided', async ({ page }) => {
