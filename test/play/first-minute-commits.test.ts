@@ -7,8 +7,7 @@ import { shippedScenarios } from '../../src/cli/shipped';
 import { createTranslator } from '../../src/engine/i18n/translator';
 import { secondsToRead } from '../../src/engine/narration/reading-time';
 import { clusterOf, resizedCluster } from '../../src/engine/runs/resized-cluster';
-import { worldAtPlayhead } from '../../src/engine/runs/selectors';
-import { isBlocked, participantOf } from '../../src/protocols/atomic-commit/model/processes';
+import { currentTrace, worldAtPlayhead } from '../../src/engine/runs/selectors';
 import { mainButton, suggestion } from '../../src/state/page/suggestion';
 import { pressButton } from '../../src/state/player/acts/buttons';
 import { createPlayer } from '../../src/state/player/create-player';
@@ -59,7 +58,7 @@ function visit(id, change = null, language = 'en') {
 const textsOf = (said) => said.map(({ text }) => text);
 const secondsOf = (said) => said.reduce((sum, { seconds }) => sum + seconds, 0);
 
-const isLocked = (process) => participantOf(process)?.lock != null;
+const isLocked = (process) => process.state?.context.lock != null;
 const hasLogged = (type) => (process) => process.disk.stable.log.some((record) => record.type === type);
 
 describe.each(['en', 'zh-CN'])('in %s', (language) => {
@@ -144,7 +143,9 @@ it('3PC aborts at the crash at which 2PC blocks, and then asks for the crash tha
     pressFilled();
     ends.push((await watch()).at(-1));
   }
-  const blocked = ends.map(({ worlds: [world] }) => world.processes.filter((each) => isBlocked(world, each)).length);
+  const blocked = [two.get(), three.get()].map(
+    (state) => state.entry.dialect.facts(currentTrace(state)).processes.filter((each) => each.blocked).length,
+  );
   expect(blocked).toEqual([3, 0]);
   expect(ends[1].text).toMatch(
     /^All three have aborted\. \| Each timed out without PreCommit\. In 2PC, each would block/,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { raftEntry } from '../../protocols/raft/entries';
+import { entries } from '../../cli/entries';
 import { playedIn } from '../../protocols/shared/test/played';
 import { zookeeperEntry } from '../../protocols/zookeeper/entries';
 import { worldAt } from '../kernel/run';
@@ -7,6 +7,8 @@ import { last } from '../kernel/vector';
 import { processOf } from '../kernel/world';
 import { latestTimeout } from './failed-rounds';
 import { evidenceFor } from './timeout-evidence';
+
+const raftEntry = entries.find(({ protocol }) => protocol.id === 'raft');
 
 /**
  * S1 of five Raft servers asks for votes, and times out after 100 ms. A message takes 10 ms and a write 2 ms, and a voter writes twice. So a

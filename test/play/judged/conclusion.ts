@@ -5,9 +5,6 @@ import { last, toArray } from '../../../src/engine/kernel/vector';
 import { nameIn } from '../../../src/engine/kernel/world';
 import { conclusionOf } from '../../../src/engine/narration/conclusion';
 import { lastReceipts } from '../../../src/engine/story/receipts';
-import { isBlocked } from '../../../src/protocols/atomic-commit/model/processes';
-import { decisionIn } from '../../../src/protocols/atomic-commit/model/records';
-import { chosenIn } from '../../../src/protocols/paxos/explain/group';
 import { sentencesIn } from './told-sentences';
 
 const t = createTranslator('en');
@@ -23,7 +20,7 @@ export function faultsOfConclusion(past, entry, claim = conclusionOf(past, entry
     harmed.length > 0 && !isAlarm && 'it hides a lost write',
     past.violations.length + harmed.length === 0 && isAlarm && 'nothing is broken',
     !isAlarm && isStuck(past, entry) && !tellsStuck.test(text) && 'it hides that somebody is stuck',
-    ...named.map(({ id, values }) => truths[id]?.(past, values) === false && `${id} is false`),
+    ...named.map(({ id, values }) => truths[id]?.(past, values, entry) === false && `${id} is false`),
   ].flatMap((fault) => (fault ? `${text} (${fault})` : []));
 }
 
@@ -36,7 +33,7 @@ function isStuck(past, { story, dialect, portrait }) {
   // Without a lasting leader, a cluster needs its quorum only for a request.
   const needsQuorum = story.elections !== undefined || toArray(world.requests).some(({ outcome }) => outcome === null);
   if (portrait.catalogue !== 'atomic-commit') return needsQuorum && story.receipts?.availability?.(world) === 'stuck';
-  return dialect.isSettled(past) && world.processes.some((each) => isBlocked(world, each));
+  return dialect.isSettled(past) && dialect.facts(past).processes.some(({ blocked }) => blocked);
 }
 
 const eraOf = ({ state: { context } }) => context.role?.epoch ?? context.stable.term ?? context.lead.ballot;
@@ -57,15 +54,16 @@ function leads({ head: { world }, interventions }, { name, leader = name, epoch,
 /** No disk has the other decision for the newest transfer, and one has this one, unless an act has erased it. */
 function isDecision({ head: { world }, interventions }, decision) {
   const tx = toArray(world.requests).findLastIndex(({ request }) => request.type === 'transfer') + 1;
+  const isDecided = (record) => record.tx === tx && ['commit', 'abort'].includes(record.type);
   const saved = world.processes.flatMap(
-    ({ disk: { stable } }) => (stable.log ? decisionIn(stable.log, tx) : stable.outcome) ?? [],
+    ({ disk: { stable } }) => (stable.log ? stable.log.find(isDecided)?.type : stable.outcome) ?? [],
   );
   const mayLack = toArray(interventions).some(({ act }) => ['wipe', 'forget', 'crash', 'die'].includes(act.type));
   return saved.every((each) => each === decision) && (saved.length > 0 || mayLack || decision === 'abort');
 }
 
 const hasOutcome = (past, { state }) => !['commit', 'abort'].includes(state) || isDecision(past, state);
-const isChosen = (past, { value }) => chosenIn(past)?.value === value;
+const isChosen = (past, { value }, { dialect }) => dialect.facts(past).chosen?.value === value;
 
 const truths = {
   ...Object.fromEntries(
@@ -83,7 +81,7 @@ const truths = {
   'paxos.story.outcome.transfer': hasOutcome,
   'paxos.story.outcome.chosen': isChosen,
   'paxos.story.result.stays': isChosen,
-  'paxos.story.outcome.none': (past) => chosenIn(past) === null,
+  'paxos.story.outcome.none': (past, _, { dialect }) => dialect.facts(past).chosen === null,
   'sagas.story.outcome': ({ head: { world } }, { order, status }) => {
     const newest = last(world.processes[0].disk.stable.orders);
     return newest.id === order && newest.status === status;

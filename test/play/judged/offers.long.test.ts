@@ -24,8 +24,8 @@ const controls = {
   'features/search/ui/page-actions.ts': ['key-byHand'],
   'features/search/ui/use-find.ts': ['point'],
   'features/workbench/ui/command-box/enter-line.ts': ['call'],
-  'protocols/zookeeper-service/panels/console/run-command.ts': ['call'],
-  'protocols/zookeeper-service/panels/service-run.tsx': ['add-client'],
+  'panels/console/run-command.ts': ['call'],
+  'panels/service-run.tsx': ['add-client'],
   // These have only buttons, items and keys that are found.
   'app/keyboard.ts': [],
   'features/course/ui/present/use-lesson-keys.ts': [],

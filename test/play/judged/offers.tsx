@@ -38,7 +38,7 @@ function actingActions() {
     .map(([name]) => name);
 }
 
-/** The files of the page that call such an action, take it out of the player, or use the hook that does so. */
+/** The files of the page that call such an action, take it out of the player, or use the hook that does so. A protocol's own begin with `panels`. */
 export function actingFiles() {
   const name = `(${actingActions().join('|')})`;
   const ways = [
@@ -47,7 +47,9 @@ export function actingFiles() {
     `usePlayer\\([^;]*(state\\.|=> )${name}\\)`,
     '= useDeeds\\(',
   ].map((way) => new RegExp(way));
-  return sources.filter(({ text }) => ways.some((way) => way.test(text))).map(({ path }) => path);
+  return sources
+    .filter(({ text }) => ways.some((way) => way.test(text)))
+    .map(({ path }) => path.replace(/^protocols\/[^/]+\//, ''));
 }
 
 /** The keys, and every item that a menu has in its source. This also finds those of submenus and of rare states. */
