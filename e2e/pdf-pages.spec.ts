@@ -86,6 +86,7 @@ test('the pages of a PDF reach the projector, the notes and the handout, also of
       await page.getByTestId('lecture-link').click();
       const link = await page.getByTestId('share-link').inputValue();
       await page.keyboard.press('Escape');
+      await expect(page.getByTestId('share-link')).toBeHidden();
       await page.goto(link);
       await expect(drawn(page, 1)).toBeVisible();
       await expect(page.locator('[data-stop="5"]')).toContainText('Point 5 matters.');
