@@ -1,8 +1,8 @@
-import type { KeySentences, OpeningLines } from '../../../engine/contract/key-sentences';
+import type { KeySentences } from '../../../engine/contract/key-sentences';
 import type { Claim, StorySentence } from '../../../engine/contract/story';
 import type { Setup } from '../../../engine/kernel/world';
 import type { ActKind } from '../../shared/act-claims';
-import { sharedKeySentences } from '../../shared/key-sentences';
+import { sharedKeySentences, twoLines } from '../../shared/key-sentences';
 import { type Milestone, type Pattern, type Shop, stock } from '../model/state';
 import { say } from './situation';
 
@@ -15,11 +15,6 @@ const line = ({ kind, says }: Claim): StorySentence => say(`story.key.${kind}`, 
 /** The line tells only the milestone's own reason. A wait or a failed order can have replaced that. */
 const lineWithCause = (claim: Claim): StorySentence | null =>
   claim.because?.surprise === claim.kind ? line(claim) : null;
-
-const opening = (id: string, { says: { values } }: Claim): OpeningLines => ({
-  says: say(`story.opening.${id}`, values),
-  because: say(`story.opening.${id}.because`, values),
-});
 
 const common: Table = {
   ...sharedKeySentences,
@@ -45,10 +40,12 @@ const undoing: Table = {
 const tables: Readonly<Record<Pattern, Table>> = {
   saga: {
     ...undoing,
-    idle: { opening: (claim) => opening('idle', claim) },
+    idle: { opening: twoLines(say, 'story.opening.idle') },
     'act.request': { covers: ['begun'] },
     begun: {},
-    applied: { opening: (claim) => opening(claim.actor === stock ? 'stock' : 'account', claim) },
+    applied: {
+      opening: (claim) => twoLines(say, `story.opening.${claim.actor === stock ? 'stock' : 'account'}`)(claim),
+    },
     compensated: { says: line },
     completed: { opening: ({ says }) => ({ says, because: say('story.opening.completed.because') }) },
   },

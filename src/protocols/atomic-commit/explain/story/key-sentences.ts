@@ -1,7 +1,7 @@
-import type { KeySentence, KeySentences } from '../../../../engine/contract/key-sentences';
+import type { KeySentences } from '../../../../engine/contract/key-sentences';
 import type { Claim, StorySentence } from '../../../../engine/contract/story';
 import type { Setup } from '../../../../engine/kernel/world';
-import { sharedKeySentences } from '../../../shared/key-sentences';
+import { sharedKeySentences, twoLines } from '../../../shared/key-sentences';
 import type { AtomicCommit, CommitConfig } from '../../model/state';
 import type { ClaimKind } from './kinds';
 import { say } from './parts';
@@ -21,14 +21,6 @@ function lineFor(...surprises: readonly string[]): OneLine {
     const surprise = surprises.find((each) => each === because?.surprise);
     return surprise === undefined ? null : say(`key.${kind}.${surprise}`, says.values);
   };
-}
-
-/** The two lines of a phase in the opening of a tab. Variants that do the same for another purpose differ in `why`. */
-function opening(id: string, why = 'because'): NonNullable<KeySentence['opening']> {
-  return ({ says: { values } }) => ({
-    says: say(`opening.${id}`, values),
-    because: say(`opening.${id}.${why}`, values),
-  });
 }
 
 const voting: readonly ClaimKind[] = ['yes', 'yes.book', 'allYes'];
@@ -63,31 +55,38 @@ const common: Table = {
 
 const twoPhase: Table = {
   ...common,
-  idle: { says: line('idle'), opening: opening('idle') },
-  transfer: { covers: voting, opening: opening('votes') },
-  commit: { says: line('commit'), covers: obeying, opening: opening('decides') },
+  idle: { says: line('idle'), opening: twoLines(say, 'opening.idle') },
+  transfer: { covers: voting, opening: twoLines(say, 'opening.votes') },
+  commit: { says: line('commit'), covers: obeying, opening: twoLines(say, 'opening.decides') },
   forgets: { says: line('forgets'), covers: obeying },
 };
 
-const threePhase: Table = { ...common, idle: { says: line('idle'), opening: opening('idle', 'threePhase') } };
+const threePhase: Table = {
+  ...common,
+  idle: { says: line('idle'), opening: twoLines(say, 'opening.idle', 'threePhase') },
+};
 
 const book: Table = {
   ...threePhase,
-  transfer: { covers: voting, opening: opening('asks') },
+  transfer: { covers: voting, opening: twoLines(say, 'opening.asks') },
   'yes.book': { covers: voting },
-  precommits: { says: line('precommits'), covers: ['precommitted.book'], opening: opening('precommits') },
+  precommits: { says: line('precommits'), covers: ['precommitted.book'], opening: twoLines(say, 'opening.precommits') },
   'precommitted.book': {},
-  commit: { says: line('commit.book'), covers: obeying, opening: opening('commits') },
+  commit: { says: line('commit.book'), covers: obeying, opening: twoLines(say, 'opening.commits') },
   'timer.commit': { says: line('timer.commit') },
   'timer.abort': { says: line('timer.abort') },
 };
 
 const skeen: Table = {
   ...threePhase,
-  transfer: { covers: voting, opening: opening('votes', 'skeen') },
-  precommits: { says: line('precommits'), covers: ['precommitted.skeen'], opening: opening('precommits', 'skeen') },
+  transfer: { covers: voting, opening: twoLines(say, 'opening.votes', 'skeen') },
+  precommits: {
+    says: line('precommits'),
+    covers: ['precommitted.skeen'],
+    opening: twoLines(say, 'opening.precommits', 'skeen'),
+  },
   'precommitted.skeen': {},
-  commit: { says: line('commit.skeen'), covers: obeying, opening: opening('commits') },
+  commit: { says: line('commit.skeen'), covers: obeying, opening: twoLines(say, 'opening.commits') },
   withoutSome: { says: line('withoutSome'), covers: obeying },
   takesOver: { says: line('takesOver') },
   spreads: {},
@@ -100,7 +99,11 @@ const tables: Readonly<Record<CommitConfig['variant'], Table>> = {
   'presumed-abort': twoPhase,
   'presumed-commit': {
     ...twoPhase,
-    commit: { says: line('commit.presumed'), covers: ['forgets', ...obeying], opening: opening('decides', 'presumed') },
+    commit: {
+      says: line('commit.presumed'),
+      covers: ['forgets', ...obeying],
+      opening: twoLines(say, 'opening.decides', 'presumed'),
+    },
   },
   book,
   skeen,

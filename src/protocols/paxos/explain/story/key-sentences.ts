@@ -1,8 +1,8 @@
-import type { ElectionPart, KeySentences, OpeningLines } from '../../../../engine/contract/key-sentences';
+import type { ElectionPart, KeySentences } from '../../../../engine/contract/key-sentences';
 import type { Claim, StorySentence } from '../../../../engine/contract/story';
 import { nameIn, type Setup } from '../../../../engine/kernel/world';
 import { bothLeaders, haveSameOldLeader, isPlainWait } from '../../../shared/faults/wait-lines';
-import { sharedKeySentences } from '../../../shared/key-sentences';
+import { sharedKeySentences, twoLines } from '../../../shared/key-sentences';
 import type { Paxos } from '../../model/state';
 import type { ClaimKind } from './kinds';
 import { say } from './parts';
@@ -31,11 +31,6 @@ const oneValue: Table = {
   learned: { covers: ['learned'] },
 };
 
-const twoLines = ({ kind, says }: Claim): OpeningLines => ({
-  says: say(`opening.${kind}`, says.values),
-  because: say(`opening.${kind}.because`, says.values),
-});
-
 export function basicKeySentences(setup: Setup<Paxos>): Table {
   const { proposers, quorums, main, ahead } = setup.config;
   const [first, second] = proposers.map((id) => nameIn({ setup }, id));
@@ -44,11 +39,15 @@ export function basicKeySentences(setup: Setup<Paxos>): Table {
     ...oneValue,
     opening: { opening: ({ says }) => rivals && { says, because: rivals } },
     asksMain: {},
-    prepares: { covers: ['counts'], isRelated: (own, later) => own.actor === later.actor, opening: twoLines },
+    prepares: {
+      covers: ['counts'],
+      isRelated: (own, later) => own.actor === later.actor,
+      opening: twoLines(say, 'opening.prepares'),
+    },
     counts: {},
     // A main proposer also proposes the values of others.
-    proposes: main === null && !ahead ? { opening: twoLines } : {},
-    chosen: { ...oneValue.chosen, ...(quorums.type === 'majority' && { opening: twoLines }) },
+    proposes: main === null && !ahead ? { opening: twoLines(say, 'opening.proposes') } : {},
+    chosen: { ...oneValue.chosen, ...(quorums.type === 'majority' && { opening: twoLines(say, 'opening.chosen') }) },
     mustPropose: { says: line },
     backsOff: {},
   };

@@ -1,7 +1,7 @@
-import type { ElectionPart, KeySentence, KeySentences, OpeningLines } from '../../../../engine/contract/key-sentences';
+import type { ElectionPart, KeySentence, KeySentences } from '../../../../engine/contract/key-sentences';
 import type { Claim, StorySentence } from '../../../../engine/contract/story';
 import { bothLeaders, haveSameOldLeader, isPlainWait, oldLeaderIn } from '../../../shared/faults/wait-lines';
-import { sharedKeySentences } from '../../../shared/key-sentences';
+import { sharedKeySentences, twoLines } from '../../../shared/key-sentences';
 import type { ClaimKind } from './kinds';
 import { say } from './say';
 
@@ -10,11 +10,6 @@ type Row = KeySentence<Kind>;
 
 const line = (id: string, { says, because }: Claim): StorySentence =>
   say(`key.${id}`, { ...because?.values, ...says.values });
-
-const twoLines = (id: string, { says }: Claim): OpeningLines => ({
-  says: say(`opening.${id}`, says.values),
-  because: say(`opening.${id}.because`),
-});
 
 /** Whether the reason of a claim counts a majority of more than one server. */
 const hasMajority = ({ because }: Claim): boolean => Number(because?.values.need) > 1;
@@ -80,7 +75,7 @@ export const keySentences: KeySentences<Kind> = {
   followsAgain: {},
   leads: {
     says: (claim) => (hasMajority(claim) ? line('elected', claim) : claim.says),
-    opening: (claim) => (hasMajority(claim) ? twoLines('leads', claim) : null),
+    opening: (claim) => (hasMajority(claim) ? twoLines(say, 'opening.leads')(claim) : null),
     covers: ['firstEntry', 'leads', 'waiting'],
     isRelated: (own, later) => (later.kind === 'waiting' ? haveSameOldLeader(own, later) : own.actor === later.actor),
     coversUnusual: haveSameOldLeader,
@@ -109,7 +104,7 @@ export const keySentences: KeySentences<Kind> = {
 
   'act.request': { covers: ['stores'] },
   stores: {},
-  committed: { opening: (claim) => (hasMajority(claim) ? twoLines('committed', claim) : null) },
+  committed: { opening: (claim) => (hasMajority(claim) ? twoLines(say, 'opening.committed')(claim) : null) },
   older: { saysUnusual: (claim) => (claim.because?.isGeneral ? null : line('survived', claim)) },
   mismatch: { covers: ['stepsBack'], isRelated: (own, later) => own.says.values.name === later.says.values.to },
   stepsBack: {},

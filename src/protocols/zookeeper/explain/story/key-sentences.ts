@@ -1,7 +1,7 @@
-import type { ElectionPart, KeySentence, KeySentences, OpeningLines } from '../../../../engine/contract/key-sentences';
+import type { ElectionPart, KeySentence, KeySentences } from '../../../../engine/contract/key-sentences';
 import type { Claim, StorySentence } from '../../../../engine/contract/story';
 import type { Facts } from '../../../../engine/kernel/protocol';
-import { sharedKeySentences } from '../../../shared/key-sentences';
+import { sharedKeySentences, twoLines } from '../../../shared/key-sentences';
 import type { ZooKeeperConfig } from '../../model/state';
 import { parseZxid, startsEpoch } from '../../model/zxid';
 import type { ClaimKind, Claim as OwnClaim } from './kinds';
@@ -40,17 +40,10 @@ const naming =
   (claim) =>
     lines[claim.because?.surprise ?? '']?.(claim) ?? null;
 
-const twoLines =
-  (id: string) =>
-  ({ says }: Claim): OpeningLines => ({
-    says: say(`opening.${id}`, says.values),
-    because: say(`opening.${id}.because`),
-  });
-
 /** Where votes count in groups, a quorum need not be a majority. */
 const inOpening = ({ groups }: ZooKeeperConfig): KeySentences<Kind> => ({
-  serves: { ...recovery.serves, opening: twoLines('serves') },
-  ...(!groups && { committed: { ...writes.committed, opening: twoLines('committed') } }),
+  serves: { ...recovery.serves, opening: twoLines(say, 'opening.serves') },
+  ...(!groups && { committed: { ...writes.committed, opening: twoLines(say, 'opening.committed') } }),
 });
 
 const faults: KeySentences<Kind> = {
