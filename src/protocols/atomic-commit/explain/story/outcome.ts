@@ -5,22 +5,17 @@ import { transactionId } from '../../model/messages';
 import type { CommitProcess } from '../../model/processes';
 import { contextOf } from '../../model/processes';
 import { decisionIn } from '../../model/records';
-import { type CommitPast, courseOf, decisionsIn } from './course';
+import { type CommitPast, type Course, decisionsIn } from './course';
 import { say } from './parts';
 
-/** What has become of the newest request, if it is a transfer. Null if the processes disagree. */
-export function outcome(past: CommitPast): Sentence | null {
+/** The decision on the newest request, which is the transfer of `course`. Null if the processes disagree. */
+export function outcome(past: CommitPast, course: Course): Sentence | null {
   const { requests, processes } = past.head.world;
-  const newest = last(requests);
-  if (newest?.request.type !== 'transfer') return null;
+  if (last(requests)?.request.type !== 'transfer') return null;
   const isOnly = toArray(requests).filter(({ request }) => request.type === 'transfer').length === 1;
-  const sentence = (state: string): Sentence => say('outcome', { state, isOnly });
-  const course = courseOf(past, requests.length);
-  if (course === null) return sentence(newest.outcome?.type === 'lost' ? 'lost' : 'queued');
   const saved = processes.flatMap(({ disk }) => decisionIn(disk.stable.log, transactionId(course.tx)) ?? []);
-  const [decision = 'open', other] = new Set([...saved, ...decisionsIn(course).values()]);
-  if (decision === 'open' && isForgotten(past, course.tx)) return sentence('lost');
-  return other === undefined ? sentence(decision) : null;
+  const [state, other] = new Set([...saved, ...decisionsIn(course).values()]);
+  return state !== undefined && other === undefined ? say('outcome', { state, isOnly }) : null;
 }
 
 /** No memory, disk or message has the transaction, so it will never be decided. */

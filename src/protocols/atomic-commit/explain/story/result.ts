@@ -23,7 +23,7 @@ export function result(past: CommitPast, lastClaim: Claim): Result | null {
   const course = courseOf(past, past.head.world.requests.length);
   if (course === null) return null;
   const finished = finish(past, course);
-  const says = finished?.says ?? (isOver(past, course) ? outcome(past) : null);
+  const says = finished?.says ?? (isOver(past, course) ? outcome(past, course) : null);
   if (says === null) return null;
   const ofLast = lastClaim.kind === finished?.kind && lastClaim.because?.isUnusual ? lastClaim.because : null;
   const because =
