@@ -53,9 +53,13 @@ export const erasesDisk = <P extends ProtocolTypes>(
   act: Act<P>,
 ): act is Extract<Act<P>, { readonly type: 'wipe' | 'forget' }> => act.type === 'wipe' || act.type === 'forget';
 
+/** Whether the act starts a process with its own list of voters. */
+export const forcesVoters = <P extends ProtocolTypes>(act: Act<P>): boolean =>
+  act.type === 'start' && act.voters !== undefined;
+
 /** Whether the act breaks what every protocol assumes: that disks keep their data, and that any two majorities meet. */
 export const breaksAssumptions = <P extends ProtocolTypes>(act: Act<P>): boolean =>
-  erasesDisk(act) || (act.type === 'start' && act.voters !== undefined);
+  erasesDisk(act) || forcesVoters(act);
 
 /** Whether the process of the act is down afterwards. */
 export const stopsProcess = <P extends ProtocolTypes>(

@@ -1,6 +1,6 @@
 import type { Question } from '../contract/describe';
 import type { Instant } from '../kernel/ids';
-import type { Sentence } from '../kernel/sentence';
+import { isSameSentence, type Sentence } from '../kernel/sentence';
 import { slice } from '../kernel/vector';
 import type { Telling } from './telling';
 
@@ -13,9 +13,8 @@ export interface Said extends Question {
 /** Newest first. A sentence that only gets another reason counts once. */
 export const saidUntil = (now: Instant, { scenes }: Telling): readonly Said[] =>
   [...slice(scenes)]
-    .filter(({ at, claim }, i, all) => at <= now && !isEqual(claim.says, all[i - 1]?.claim.says))
+    .filter(({ at, claim }, i, all) => at <= now && !isSameSentence(claim.says, all[i - 1]?.claim.says))
     .reverse()
     .map(({ step, at, claim: { says, because } }) => ({
       ...{ kind: `said ${step}`, about: { type: 'whole' }, asked: says, at, because },
     }));
-const isEqual = (a: Sentence, b: Sentence | undefined): boolean => JSON.stringify(a) === JSON.stringify(b);

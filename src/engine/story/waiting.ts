@@ -1,6 +1,6 @@
 import type { Claim, Waiting } from '../contract/story';
 import type { StepIndex } from '../kernel/ids';
-import type { Sentence } from '../kernel/sentence';
+import { isSameSentence } from '../kernel/sentence';
 
 /** `due`: somebody is stuck, and the page says so once the run rests. */
 export type WaitStatus = 'none' | 'due' | 'told';
@@ -13,7 +13,7 @@ interface Headline {
 /** What to say at a step, if the headline does not tell the wait yet. A headline that begins in this step only changes its reason. */
 export function tellWaiting(waiting: Waiting, { step, claim }: Headline, now: StepIndex): Claim | WaitStatus {
   if (claim.tone === 'broken' || waiting.keeps.includes(claim.kind)) return 'none';
-  if (isEqual(claim.because, waiting.reason) || isEqual(claim.says, waiting.claim.says)) return 'told';
+  if (isSameSentence(claim.because, waiting.reason) || isSameSentence(claim.says, waiting.claim.says)) return 'told';
   const isNew = step === now;
   if (isNew && waiting.keeps.some((each) => each === claim.because?.surprise)) return 'due';
   const isExplained =
@@ -21,5 +21,3 @@ export function tellWaiting(waiting: Waiting, { step, claim }: Headline, now: St
   if (!(isNew && isExplained) && !waiting.isAtRest()) return 'due';
   return isNew ? { ...claim, because: waiting.reason } : waiting.claim;
 }
-
-const isEqual = (a: Sentence | null, b: Sentence): boolean => a?.id === b.id && JSON.stringify(a) === JSON.stringify(b);

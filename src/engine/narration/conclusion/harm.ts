@@ -1,7 +1,7 @@
 import { type Forgetting, wholeDisk } from '../../contract/model';
 import type { Receipt } from '../../contract/receipt';
 import { asEarlier } from '../../contract/result';
-import { erasesDisk } from '../../kernel/act';
+import { erasesDisk, forcesVoters } from '../../kernel/act';
 import { isOutsideAssumptions } from '../../kernel/assumptions';
 import { isByHand } from '../../kernel/by-hand';
 import { isShipped } from '../../kernel/code';
@@ -43,9 +43,7 @@ function alarmsIn({ telling }: Ending): readonly Scene[] {
 
 /** The reason of an alarm after a forced list says who has a majority, which any act can change. */
 function causeOf({ step, claim: { because } }: Scene, ending: Ending): readonly Sentence[] {
-  const isForced = toArray(ending.past.interventions).some(
-    (done) => done.step <= step && done.act.type === 'start' && done.act.voters !== undefined,
-  );
+  const isForced = toArray(ending.past.interventions).some((done) => done.step <= step && forcesVoters(done.act));
   if (isForced) return brokenAssumption(ending, step);
   return because === null ? [] : [{ ...because, values: { ...because.values, isEarlier: true } }];
 }
@@ -93,6 +91,6 @@ function lastLoss({ interventions }: AnyTrace): { readonly process: ProcessId; r
   const loss = acts[index];
   if (loss === undefined || !erasesDisk(loss)) return null;
   const back = acts.findIndex((act, i) => i > index && act.type === 'start' && act.process === loss.process);
-  if (back === -1 || acts.slice(back).some((act) => act.type !== 'start' || act.voters !== undefined)) return null;
+  if (back === -1 || acts.slice(back).some((act) => act.type !== 'start' || forcesVoters(act))) return null;
   return { process: loss.process, what: loss.type === 'wipe' ? wholeDisk : loss.what };
 }

@@ -1,5 +1,5 @@
 import { isByHand } from '../../kernel/by-hand';
-import type { Sentence } from '../../kernel/sentence';
+import { isSameSentence, type Sentence } from '../../kernel/sentence';
 import { last } from '../../kernel/vector';
 import { nameIn, processOf } from '../../kernel/world';
 import type { AnyTrace } from '../../runs/any-trace';
@@ -34,7 +34,7 @@ export function resultOfRequest(ending: Ending): Headline | null {
   const isWhole = ({ head }: AnyTrace): boolean => repairs(head.world, entry.story).length === 0;
   const rest = act && isRepair(act) ? lastRest(past, entry, isWhole) : lastRest(past, entry);
   if (request.step < rest.steps.length) return null;
-  const isLast = JSON.stringify(result.says) === JSON.stringify(lastClaim.says);
+  const isLast = isSameSentence(result.says, lastClaim.says);
   return {
     claim: isLast ? { ...lastClaim, because: result.because } : reworded(ending, 'result', result.says, result.because),
     includes: result.includesFate && { request: request.id, rest: null },

@@ -1,6 +1,6 @@
 import type { LanguageTag } from '../../i18n/languages';
 import { extend, intervene, rewind } from '../../kernel/run';
-import type { Sentence } from '../../kernel/sentence';
+import { isSameSentence, type Sentence } from '../../kernel/sentence';
 import { toArray } from '../../kernel/vector';
 import { conclusionOf } from '../../narration/conclusion';
 import type { AnyTrace } from '../../runs/any-trace';
@@ -15,7 +15,7 @@ export function endsAlikeWithout(run: ReportedRun, first: number, headline: Sent
   if (fork === null) return false;
   // Without a fault, a conclusion does not say who leads.
   const endings = [standingOf(fork, entry.story), conclusionOf(fork, entry, language)?.says];
-  return endings.some((ending) => JSON.stringify(ending) === JSON.stringify(headline));
+  return endings.some((ending) => isSameSentence(ending, headline));
 }
 
 /** The page waits for the title, and a healthy cluster can have far more steps than one that is stuck. */

@@ -1,4 +1,5 @@
 import { rewind } from '../../kernel/run';
+import { isSameSentence } from '../../kernel/sentence';
 import { at, toArray } from '../../kernel/vector';
 import { withNotes } from '../../narration/notes';
 import { rulesOffText } from '../../story/rules-off';
@@ -107,7 +108,7 @@ export function* otherRuns(run: ReportedRun, { others = [], annotator, language 
       ? [[{ text: sentencesText([end.says, end.because], words), isBold: end.tone === 'broken' }]]
       : [];
     // The conclusion takes the place of a line with its headline.
-    const earlier = lines.filter(({ says }) => JSON.stringify(says) !== JSON.stringify(end?.says));
+    const earlier = lines.filter(({ says }) => !isSameSentence(says, end?.says));
     blocks.push({
       type: 'list',
       lead: title,
