@@ -64,7 +64,6 @@ test('the user kills, writes, splits and restores on a laptop, a phone and a pro
   await expect(row).toHaveCSS('opacity', '1');
   await expect(row).toHaveCSS('opacity', '0');
   await expect(cut).toHaveCSS('opacity', '0');
-  await expect(scissorsTip).toHaveCount(0);
 
   const phone = await newDevice(browser, upright);
   await openPage(phone);

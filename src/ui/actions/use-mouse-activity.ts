@@ -9,6 +9,7 @@ let stopWatching: (() => void) | null = null;
 
 /**
  * Sets `data-mouse` on the root element, for style sheets: `moving`, or `clicked` until it moves on. At rest it is absent.
+ * `data-hovering` is like `moving`, but stays at rest, so that a tooltip has no time limit.
  * Escape sets `data-no-tooltips` until the pointer or the focus moves.
  */
 export function useMouseActivity(): void {
@@ -30,6 +31,7 @@ function watchMouse(root: HTMLElement): () => void {
     else if (click !== null && Math.hypot(event.x - click.x, event.y - click.y) > jitterPx) click = null;
     const activity = click === null ? 'moving' : 'clicked';
     if (root.dataset.mouse !== activity) root.dataset.mouse = activity;
+    root.toggleAttribute('data-hovering', click === null);
     window.clearTimeout(timer);
     timer = window.setTimeout(rest, restsAfterMs);
   };
@@ -43,5 +45,6 @@ function watchMouse(root: HTMLElement): () => void {
     listening.abort();
     window.clearTimeout(timer);
     rest();
+    root.removeAttribute('data-hovering');
   };
 }
