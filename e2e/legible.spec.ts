@@ -1,4 +1,4 @@
-import { resize } from './ensemble-page';
+import { openScenario, resize, toEnd } from './ensemble-page';
 import { playScreens } from './legible-play';
 import type { LegibleScreen } from './legible-screen';
 import { studyScreens } from './legible-study';
@@ -20,6 +20,14 @@ test('with wide text spacing, no word covers another or is cut off', async ({ pa
     await open(page);
     expect.soft(await spacingFaults(page, part), name).toEqual([]);
   }
+  // On a phone, a notice lies directly above the headline.
+  await resize(page, { width: 390, height: 664 });
+  await page.goto('about:blank');
+  await openScenario(page, 'paxos-acceptor-dies');
+  await toEnd(page);
+  await page.keyboard.press('Space');
+  await page.getByTestId('notice').waitFor();
+  expect(await spacingFaults(page, '.run-frame')).toEqual([]);
 });
 
 async function unfoldedSizes(page: Page, { part, folds = [] }: LegibleScreen): Promise<Sizes> {

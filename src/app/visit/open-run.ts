@@ -57,7 +57,12 @@ export async function openTrace(page: PageStore, text: string, fileName: string)
   if (entry === undefined) return false;
   const name = fileName.replace(/(\.trace|\.events)?\.jsonl?$/i, '');
   replaceRun(page, (player) => player.getState().show(madeRunOf(read.trace, entry, name), {}));
-  currentState(page).tell({ kind: 'info', id: 'share.opened', values: { name, steps: read.trace.steps.length } });
+  currentState(page).tell({
+    kind: 'info',
+    about: 'confirmation',
+    id: 'share.opened',
+    values: { name, steps: read.trace.steps.length },
+  });
   return true;
 }
 

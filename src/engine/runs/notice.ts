@@ -4,8 +4,11 @@ import type { Sentence } from '../kernel/sentence';
 /** A message for the user, such as an error or the result of a command. */
 export interface Notice {
   readonly kind: 'info' | 'error';
-  /** A command has succeeded, an act has left out the rest of the scenario, or branches were deleted. */
-  readonly about?: 'command' | 'leftScenario' | 'deletion';
+  /**
+   * A command has succeeded, an act has left out the rest of the scenario, or branches were deleted.
+   * A confirmation only repeats what the page shows, so it alone may disappear after a time (WCAG 2.2.1).
+   */
+  readonly about?: 'command' | 'leftScenario' | 'deletion' | 'confirmation';
   readonly id: string;
   readonly values: Facts;
   /** What would be correct. The text is the value `expected`. */

@@ -27,13 +27,13 @@ export function NoticeLine(): JSX.Element {
   const scenario = shown !== null && 'values' in shown ? shown.values.scenario : undefined;
   const isError = shown !== null && !('kind' in shown && shown.kind === 'info');
   useEffect(() => {
-    if (isError || shown === null) return;
+    if (shown === null || !('about' in shown) || shown.about !== 'confirmation') return;
     const timer = setTimeout(() => player.getState().dismissNotice(), readingMs);
     return () => clearTimeout(timer);
-  }, [player, shown, isError]);
+  }, [player, shown]);
   return (
     <div className="story-notice" role={isError ? 'alert' : 'status'} data-testid="notice">
-      <p className={isError ? 'is-error' : undefined}>
+      <div className={isError ? 'is-error' : undefined}>
         {shown === null ? null : 'found' in shown ? (
           <Expectation
             id="story.problem"
@@ -55,7 +55,7 @@ export function NoticeLine(): JSX.Element {
           </button>
         )}
         {shown !== null && 'offersReload' in shown && shown.offersReload ? <ReloadButton notice={shown} /> : null}
-      </p>
+      </div>
       <button type="button" aria-label={t('app.close')} onClick={() => closeNotice(player.getState())}>
         ✕
       </button>
@@ -81,7 +81,7 @@ function Expectation({ id, values, expected }: Sentence & { readonly expected: S
   return <>{t(id, { ...values, expected: t(expected) })}</>;
 }
 
-/** Good news covers the chapters only until it has been read. */
+/** A confirmation covers a part of the page only until it has been read. */
 const readingMs = 6000;
 
 /**

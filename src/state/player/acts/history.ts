@@ -47,7 +47,12 @@ export function canUndo(state: PlayerState): boolean {
   return deed !== undefined && !isOther(state, deed.run);
 }
 
-const told = (id: string, command: string): Notice => ({ kind: 'info', id, values: { command } });
+const told = (id: string, command: string): Notice => ({
+  kind: 'info',
+  about: 'confirmation',
+  id,
+  values: { command },
+});
 
 /** Restores a run, but keeps the steps that became known since then. */
 function broughtBack(state: PlayerState, run: Remembered): Partial<PlayerState> {
