@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { projectRoot } from './dependencies.mjs';
+import { shortenLicences } from './shorten-licences.mjs';
 import { pdfjsLicences } from './vite-pdfjs.mjs';
 
 /** Vite's `build.license` writes the licences of the bundled libraries into this file. */
@@ -47,7 +48,7 @@ export function licences(unlisted = unbundled) {
         const listed = String(file.source);
         const libraries = [...inWorkers].sort().flatMap((folder) => sectionUnlessIn(listed, folder));
         const others = Object.entries(unlisted).map(([name, path]) => section(name, join(projectRoot, path)));
-        file.source = [listed, ...libraries, ...others].join('\n');
+        file.source = shortenLicences([listed, ...libraries, ...others].join('\n'));
       },
     },
   };
