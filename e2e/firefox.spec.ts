@@ -49,7 +49,7 @@ test.afterAll(() => quit());
 
 test('in Firefox, the leader crashes and another one leads in a newer epoch', async ({ baseURL }, info) => {
   info.skip(firefox === '', 'Firefox is not installed');
-  const { click, until } = await openPage(baseURL);
+  const { click, until, resize } = await openPage(baseURL);
 
   const said = `document.querySelector('[data-testid=claim]')?.textContent`;
   /** Watches the run play to its next sentence. The rest would take a minute, so it then clicks through the sentences. */
@@ -67,6 +67,16 @@ test('in Firefox, the leader crashes and another one leads in a newer epoch', as
   // The story goes on until a new leader serves.
   await readToEnd();
   await until(`${said}.includes('S4 leads epoch 2')`);
+
+  // In this window, a unit that Firefox has rounded would move the scissors out of their gap.
+  await resize({ width: 1438, height: 789 });
+  const middleOf = (selector) =>
+    until(`(({ x, width }) => x + width / 2)(document.querySelector('${selector}').getBoundingClientRect())`);
+  const offset = async () => {
+    const gap = ((await middleOf('[data-process=S4]')) + (await middleOf('[data-process=S5]'))) / 2;
+    return Math.abs((await middleOf('.scissors:nth-child(4 of .scissors)')) - gap);
+  };
+  await expect.poll(offset).toBeLessThan(1.5);
 });
 
 test('in Firefox, each worker gives the right result', async ({ baseURL }, info) => {
@@ -187,5 +197,6 @@ async function openPage(url: string | undefined) {
     });
   };
   const print = async () => Buffer.from((await send('browsingContext.print', { context })).data, 'base64');
-  return { click, until, print };
+  const resize = (viewport) => send('browsingContext.setViewport', { context, viewport });
+  return { click, until, print, resize };
 }

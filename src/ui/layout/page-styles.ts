@@ -10,8 +10,11 @@ export { expandMediaQueries } from './window-shapes';
 /** An embed keeps a part of the window for its bar. */
 const windowHeight = 'var(--window-height, 100dvh)';
 
-const fitting = ({ width, height }: Readonly<Record<'width' | 'height', number>>): string =>
-  `min(100vw / ${width}, ${windowHeight} / ${height})`;
+/** It divides last, because Firefox rounds each viewport length down to 1/60 px. That would move controls off their drawings. */
+const fitting = (
+  { width, height }: Readonly<Record<'width' | 'height', number>>,
+  room: string = windowHeight,
+): string => `calc(min(100vw * ${height} / ${width}, ${room}) / ${height})`;
 
 /** As in `measure`. */
 function unitOf(name: keyof typeof pageSizes): string {
@@ -67,7 +70,7 @@ export const pageStyles: string = `${(['laptop', 'projector', 'phone', 'compact'
 .shell-wide .run-frame { ${declarations(onLaptop(pageSizes.laptop, { name: 'states' }))} }
 .shell-low .run-frame { ${declarations(onLaptop(lowLaptopWindow, null))} }
 .shell .run-frame[data-shape] { ${declarations(edgesOf(onPhone))} }
-.embed .story[data-kind="phone"] { --u: min(100vw / ${pageSizes.phone.width}, max(1px, ${windowHeight} / ${pageSizes.phone.height})); }
+.embed .story[data-kind="phone"] { --u: ${fitting(pageSizes.phone, `max(${pageSizes.phone.height}px, ${windowHeight})`)}; }
 .story { --foot-room: 0; }
 @media (--bottom-bar) { .story { --foot-room: ${bottomBarHeight}; } }
 @media (--sideways) {
