@@ -52,6 +52,9 @@ test('a teacher sets homework, two students hand in codes, and the teacher grade
   const bob = await handIn(page);
 
   await page.goto('/#homework');
+  await expect(page.getByTestId('study-codes')).toHaveJSProperty('validity.valid', true);
+  await page.getByTestId('study-grade-codes').click();
+  await expect(page.getByTestId('study-codes')).toHaveJSProperty('validity.valid', false);
   await page.getByTestId('study-codes').fill(`<p>${ann.toLowerCase()}</p>\n${bob.slice(0, -3)}`);
   await page.getByTestId('study-grade-codes').click();
   await expect(page.getByTestId('study-rejected')).toContainText('Line 2: the code is incomplete');

@@ -1,6 +1,6 @@
 import type { JSX, ReactNode } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
-import { Button, Field, TextArea, verbatim } from '../../../ui/controls';
+import { Button, checkRequired, Field, TextArea, verbatim } from '../../../ui/controls';
 import type { Titled } from '../model/homework';
 import { openPasted } from './open-codes';
 import { useStudy, useStudyState } from './use-study';
@@ -23,7 +23,8 @@ export function PasteCodes({ drafted, children }: PasteProps): JSX.Element {
       className="study-paste"
       onSubmit={(event) => {
         event.preventDefault();
-        void openPasted(study, drafted);
+        // The field is emptied for the next codes, and must not be invalid then.
+        if (draft.pasted || checkRequired(event.currentTarget)) void openPasted(study, drafted);
       }}
     >
       <Field label={t('gradebook.code.paste')}>
@@ -32,7 +33,7 @@ export function PasteCodes({ drafted, children }: PasteProps): JSX.Element {
           data-limit={longestPaste}
           rows={2}
           placeholder="ENSHW1-…"
-          required
+          aria-required
           {...verbatim}
           value={draft.pasted ?? ''}
           onChange={({ target }) => study.store.setState({ draft: { ...draft, pasted: target.value } })}
