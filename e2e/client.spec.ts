@@ -44,7 +44,7 @@ test.describe('on a phone', () => {
     await tapInSight(page.getByTestId('client-server'));
     await tapInSight(page.getByTestId('menu').getByRole('button', { name: 'S2' }));
     await tapInSight(page.getByTestId('act-read'));
-    await expect(page.getByTestId('client-server')).toHaveAccessibleName(/on S2/);
+    await expect(page.getByTestId('client-server')).toHaveAccessibleName(/^Client S2\./);
     await expect(page.getByTestId('tag')).toHaveCount(0);
   });
 

@@ -7,6 +7,7 @@ test('a history is dragged, typed, judged and linked', async ({ page }) => {
   await expect(answer).toContainText('is not linearizable');
   expect(await violationsIn(page, { part: '.history-screen' })).toEqual([]);
   const bar = (line) => page.getByRole('button', { name: new RegExp(`^${line}: `) });
+  await expect(bar(3)).toHaveAccessibleName(new RegExp(`^${(await bar(3).textContent()).replace(' ', ': ')}, C from`));
   await bar(3).dragTo(bar(2));
   await expect(text).toHaveValue(/C 1\.\.4 read x nil/);
   await expect(page.locator('.history-instant')).toHaveCount(3);

@@ -19,12 +19,13 @@ export const ServerChooser = memo(function ServerChooser(): JSX.Element {
     const server = wiredServer(state);
     return server === null ? null : nameIn(currentTrace(state), server);
   });
+  const server = name === null || isPhone ? name : t('story.client.on', { name });
   return (
     <>
       <button
         type="button"
         className="client-server"
-        aria-label={t('story.client.server', { name: name ?? 'none' })}
+        aria-label={t('story.client.server', { server: server ?? 'none' })}
         aria-haspopup="dialog"
         aria-expanded={anchor !== null}
         data-testid="client-server"
@@ -32,7 +33,7 @@ export const ServerChooser = memo(function ServerChooser(): JSX.Element {
       >
         <b>{t('story.client')}</b>{' '}
         <span>
-          {name !== null && (isPhone ? name : t('story.client.on', { name }))}
+          {server}
           <Chevron />
         </span>
       </button>

@@ -2,7 +2,7 @@ import { type D3DragEvent, drag } from 'd3-drag';
 import { select } from 'd3-selection';
 import { type JSX, type KeyboardEvent, useEffect, useEffectEvent, useRef, useState } from 'react';
 import { isReadOnly, type Operation } from '../../engine/histories/operation';
-import { callText, lineText } from '../../engine/histories/write-history';
+import { callText } from '../../engine/histories/write-history';
 import type { Translate } from '../../engine/i18n/translator';
 import { useWords } from '../../engine/i18n/use-words';
 import { type Bar, type Grip, type HistoryLayout, movedTo } from './history-layout';
@@ -84,11 +84,12 @@ export function OperationBar({ bar, layout, isMarked, editing }: OperationBarPro
   );
 }
 
-/** A screen reader would skip the dots of `2..3`. */
+/** It begins with the text of the bar, which voice control listens for. A screen reader would skip the dots of `2..3`. */
 function describeOperation(operation: Operation, t: Translate): string {
   const { client, from, to, isUntimed } = operation;
-  if (isUntimed) return lineText(operation);
-  return t('history.bar', { call: `${client} ${callText(operation)}`, from: String(from), to: String(to ?? 'open') });
+  const call = `${callText(operation)}, ${client}`;
+  if (isUntimed) return call;
+  return t('history.bar', { call, from: String(from), to: String(to ?? 'open') });
 }
 
 const timeOf = ({ from, to }: Operation, grip: Grip): number => (grip === 'end' ? (to ?? from) : from);

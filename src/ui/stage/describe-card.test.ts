@@ -22,3 +22,10 @@ it('names the term of a card that shows no disk', () => {
   const face = { title: null, era: { id: 'term 5', values: {} } };
   expect(describeCard('S1', place, ({ id }) => id, face)).toBe('S1 term 5');
 });
+
+it('names a term right after the role if the card shows them together', () => {
+  const said = (id) => ({ id, values: {} });
+  const place = { life: 'up', stance: [said('follows S5')], kept: null, cells: [] };
+  const face = { title: said('follower'), era: said('term 5'), hasEraInTitle: true };
+  expect(describeCard('S1', place, (part) => part.id ?? part, face)).toBe('S1 follower term 5 follows S5');
+});

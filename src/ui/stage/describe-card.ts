@@ -1,14 +1,17 @@
 import type { Face, Place } from '../../engine/contract/story';
 import type { Translate } from '../../engine/i18n/translator';
 import { describeDisk, holesBefore } from '../../engine/story/describe-disk';
-import { describeStatus } from '../../engine/story/describe-status';
+import { statusParts } from '../../engine/story/describe-status';
 import type { ScaledRing } from '../../engine/story/rings';
 import { durationText } from '../../engine/text/duration-text';
 
 /** The card in words, for a screen reader: its role, and what is on its disk. */
 export function describeCard(name: string, place: Place, words: Translate, face?: Face): string {
   const era = place.kept === null && face?.era ? words(face.era) : '';
-  const card = [name, describeStatus(place, words, face), era].filter((part) => part !== '').join(' ');
+  const status = statusParts(place, words, face);
+  // The name of a control begins with its visible heading, which voice control listens for.
+  const parts = face?.hasEraInTitle ? status.toSpliced(1, 0, era) : [...status, era];
+  const card = [name, ...parts].filter((part) => part !== '').join(' ');
   const kept = describeDisk({ kept: place.kept && (face?.kept ?? place.kept), cells: [] }, words);
   const disk = [...kept, ...describeLog(place, words)];
   return disk.length === 0 ? card : words('story.stage.card', { card, disk });

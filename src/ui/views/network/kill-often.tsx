@@ -20,7 +20,7 @@ export function KillOften({ isShort }: { readonly isShort: boolean }): JSX.Eleme
   return (
     <Button
       className="network-kills"
-      aria-label={t('network.killOften', { count: ownRuns })}
+      title={isShort ? t('network.killOften', { count: ownRuns }) : undefined}
       data-testid="kill-often"
       onClick={() => void open()}
     >
