@@ -29,3 +29,15 @@ export async function activate(control: Locator, key = 'Tab'): Promise<void> {
   await tabTo(control, key);
   await control.page().keyboard.press('Enter');
 }
+
+/** The texts of the elements that stand above the one before them in the document, or in its row and to its left. */
+export async function misplaced(elements: Locator): Promise<readonly string[]> {
+  await expect(elements.nth(1)).toBeAttached();
+  return elements.evaluateAll((all) =>
+    all.slice(1).flatMap((element, i) => {
+      const [before, box] = [all[i].getBoundingClientRect(), element.getBoundingClientRect()];
+      const isInRow = box.top < before.bottom - before.height / 2;
+      return box.bottom <= before.top || (isInRow && box.right <= before.left) ? element.textContent : [];
+    }),
+  );
+}

@@ -1,5 +1,5 @@
 import { type JSX, type ReactNode, useId } from 'react';
-import { useHasUndo } from '../caption/history-buttons';
+import { HistoryButtons, useHasUndo } from '../caption/history-buttons';
 import type { Box, ViewProps } from '../layout/box';
 import { useLayout } from '../layout/use-layout';
 import { FillButton } from '../views/fill-button';
@@ -40,9 +40,11 @@ export function Band({ buttons, notice, hasTabs = true, isEditable, time }: Band
     <div className={`band is-${kind}`} data-testid="band">
       <div className="band-bar" data-undo={(hasUndo && history === 'slider') || undefined}>
         {isPhone && handheld.hasTabs && tabs}
+        {history === 'tabs' && <HistoryButtons />}
         {buttons}
         {isPhone && !handheld.hasTabs && tabs}
         <ChapterSlider most={mostChapters} />
+        {history === 'slider' && <HistoryButtons />}
         {!isPhone && tabs}
       </div>
       <BandNotice>{notice}</BandNotice>

@@ -17,6 +17,8 @@ import '../layout/story.css';
 
 interface RunFrameProps extends FrameProps {
   readonly talk?: StoryTalkProps;
+  /** A line between the texts and the cards. */
+  readonly aboveStage?: ReactNode;
   readonly stage?: StageProps;
   /** The buttons for the usual acts. They show only if the layout has a place for them. */
   readonly shortcuts?: ReactNode;
@@ -30,6 +32,7 @@ export function RunFrame({
   layout,
   isInFlow,
   talk,
+  aboveStage,
   stage,
   shortcuts,
   band,
@@ -48,6 +51,7 @@ export function RunFrame({
       <MeasuresContext value={layout.around}>
         {talk && <StoryTalk {...talk} view={openView} viewKey={Key && <Key />} />}
         {history === 'headline' && <HistoryButtons />}
+        {aboveStage}
       </MeasuresContext>
       <div className="story-near">
         {cards && <StoryStage {...stage} hasSky={layout.parts.messages !== false} />}
@@ -59,7 +63,7 @@ export function RunFrame({
         {layout.client && <Client design={layout.client} />}
         {history === 'beforeButtons' && <HistoryButtons />}
         {layout.boxes.shortcuts.height > 0 && <div className="story-shortcuts">{shortcuts}</div>}
-        {history !== null && history !== 'headline' && history !== 'beforeButtons' && <HistoryButtons />}
+        {history === 'belowButtons' && <HistoryButtons />}
         {controls && (controls === 'menu' ? <SmallBand /> : <Band {...band} />)}
         {Boolean(layout.parts.crashPoints) && <CrashPointsPane box={layout.boxes.crashPoints} />}
         {children}

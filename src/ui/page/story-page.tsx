@@ -45,8 +45,13 @@ export function StoryPage({ answer, children }: PropsWithChildren<StoryTalkProps
         {!isPresenting && <SkipToRun />}
         <RunHeader />
         <main>
-          <RunFrame layout={layout} shortcuts={<ActButtons />} talk={{ answer }} band={{ buttons, isEditable: true }}>
-            <VariantLine />
+          <RunFrame
+            layout={layout}
+            aboveStage={<VariantLine />}
+            shortcuts={<ActButtons />}
+            talk={{ answer }}
+            band={{ buttons, isEditable: true }}
+          >
             {children}
           </RunFrame>
         </main>

@@ -1,4 +1,4 @@
-import { type CSSProperties, type JSX, use, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { type CSSProperties, Fragment, type JSX, use, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { preferredLanguage } from '../../../engine/i18n/languages';
 import type { Translate } from '../../../engine/i18n/translator';
 import { useWords } from '../../../engine/i18n/use-words';
@@ -135,37 +135,34 @@ function Code({
             <CodeRow key={row.top} row={row} layout={layout} />
           ))}
         </svg>
-        {rows.map(({ place, ...row }) =>
-          place === null ? (
-            <p key={row.top} className="visually-hidden" aria-current={row.look === 'lit' || undefined}>
-              {row.look === 'lit' ? spokenRow(row, t) : joined(row.pieces)}
-            </p>
-          ) : (
-            <button
-              key={keyOf(place, rows, row.top)}
-              type="button"
-              style={within(size, { ...row, left: 0, width: size.width })}
-              title={t('algorithm.seek')}
-              aria-label={spokenRow(row, t)}
-              aria-current={row.look === 'lit'}
-              onClick={() => onLine(place)}
-            />
-          ),
-        )}
-        {rows.map(
-          ({ writable, top, height }) =>
-            writable && (
+        {rows.map(({ place, ...row }) => (
+          <Fragment key={place === null ? row.top : keyOf(place, rows, row.top)}>
+            {place === null ? (
+              <p className="visually-hidden" aria-current={row.look === 'lit' || undefined}>
+                {row.look === 'lit' ? spokenRow(row, t) : joined(row.pieces)}
+              </p>
+            ) : (
+              <button
+                type="button"
+                style={within(size, { ...row, left: 0, width: size.width })}
+                title={t('algorithm.seek')}
+                aria-label={spokenRow(row, t)}
+                aria-current={row.look === 'lit'}
+                onClick={() => onLine(place)}
+              />
+            )}
+            {row.writable && (
               <ChangeLink
-                key={top}
-                rule={writable}
+                rule={row.writable}
                 style={{
-                  top: share(top, size.height),
-                  height: share(height, size.height),
+                  top: share(row.top, size.height),
+                  height: share(row.height, size.height),
                   right: share(layout.padding, size.width),
                 }}
               />
-            ),
-        )}
+            )}
+          </Fragment>
+        ))}
       </div>
     </div>
   );

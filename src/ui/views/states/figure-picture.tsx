@@ -1,5 +1,5 @@
 import type { JSX, SVGProps } from 'react';
-import { type DrawnState, down } from '../../../engine/contract/diagram';
+import { type Arrow, type DrawnState, down } from '../../../engine/contract/diagram';
 import { eraColour, eraName, paintOf } from '../../stage/era-colour';
 import type { Route } from './detour';
 import type { FigureNow, SeatedToken, StateNow } from './figure-now';
@@ -13,18 +13,19 @@ interface FigurePictureProps {
   readonly figure: FigureNow;
   readonly wording: Wording;
   readonly hasTitle: boolean;
-  /** What makes states and tokens work as buttons. A printed figure has none. */
+  /** What makes states and tokens work as buttons, and names the arrows. A printed figure has none. */
   readonly controls?: Controls;
 }
 
 export interface Controls {
   state(state: DrawnState): SVGProps<SVGGElement>;
+  arrow(arrow: Arrow, cause: string): SVGProps<SVGGElement>;
   token(token: SeatedToken): SVGProps<SVGGElement>;
 }
 
 /** One diagram with its tokens. */
 export function FigurePicture({ figure, wording, hasTitle, controls }: FigurePictureProps): JSX.Element {
-  const { diagram, drawing, states, tokens, lit } = figure;
+  const { diagram, drawing, tokens, lit } = figure;
   // An arrow that only appears for a while lies on top of the others.
   const arrows = drawing.arrows.toSorted((a, b) => Number(a.label === null) - Number(b.label === null));
   return (
@@ -34,7 +35,7 @@ export function FigurePicture({ figure, wording, hasTitle, controls }: FigurePic
           {wording.name(diagram.name)}
         </text>
       )}
-      {states.map((now) => (
+      {inReadingOrder(figure).map((now) => (
         <g key={now.state.id} data-state={now.state.id} {...controls?.state(now.state)}>
           <StatePicture now={now} figure={figure} name={wording.name(now.state.id)} />
         </g>
@@ -43,7 +44,13 @@ export function FigurePicture({ figure, wording, hasTitle, controls }: FigurePic
         const hop = lit.findLast((each) => each.arrow === arrow);
         const cause = hop?.cause ?? arrow.label;
         return cause === null ? null : (
-          <g key={arrow.id} className="states-arrow" data-arrow={arrow.id} data-lit={hop !== undefined}>
+          <g
+            key={arrow.id}
+            className="states-arrow"
+            data-arrow={arrow.id}
+            data-lit={hop !== undefined}
+            {...controls?.arrow(arrow, cause)}
+          >
             <ArrowPicture route={figure.routeOf(arrow)} text={wording.cause(cause)} />
           </g>
         );
@@ -61,6 +68,21 @@ export function FigurePicture({ figure, wording, hasTitle, controls }: FigurePic
       ))}
     </g>
   );
+}
+
+/** Row by row, and each group before the states inside it. A high state joins those beside it into one row. */
+function inReadingOrder(figure: FigureNow, group: string | null = null): readonly StateNow[] {
+  const boxes = figure.states.flatMap((now) => (now.state.group === group ? { now, ...figure.rectOf(now.state) } : []));
+  let [row, bottom] = [0, Number.NEGATIVE_INFINITY];
+  return boxes
+    .sort((a, b) => a.y - b.y)
+    .map((box) => {
+      if (box.y >= bottom) row++;
+      bottom = Math.max(bottom, box.y + box.height);
+      return { ...box, row };
+    })
+    .sort((a, b) => a.row - b.row || a.x - b.x)
+    .flatMap(({ now }) => [now, ...inReadingOrder(figure, now.state.id)]);
 }
 
 const boxOf = ({ x, y, width, height }: Rect): Rect => ({

@@ -8,7 +8,7 @@ import { type FigureNow, figureNow } from './figure-now';
 import { FigurePicture } from './figure-picture';
 import { momentOf, movedLast } from './moment';
 import { type Sheet, sheetsOf, wholeSheetOf } from './sheets';
-import { labelSize, type Wording, wordingOf } from './wording';
+import { describeArrow, labelSize, type Wording, wordingOf } from './wording';
 
 const mostHeight = 440;
 const heights = [200, 280, 360, mostHeight];
@@ -57,7 +57,7 @@ function lowestSheet(
   return { sheet: sheetsOf([outer], { width, height: mostHeight }, wording)[0], height: mostHeight };
 }
 
-const arrowsInWords = ({ drawing }: FigureNow, { name, cause }: Wording): string =>
+const arrowsInWords = ({ drawing }: FigureNow, wording: Wording): string =>
   drawing.arrows
-    .flatMap(({ from, to, label }) => (label === null ? [] : `${name(from)} → ${name(to)}: ${cause(label)}`))
+    .flatMap((arrow) => (arrow.label === null ? [] : describeArrow(arrow, arrow.label, wording)))
     .join('\n');

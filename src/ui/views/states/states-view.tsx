@@ -19,7 +19,7 @@ import { type Moment, movedLast } from './moment';
 import type { Sheet } from './sheets';
 import { useMoment } from './use-moment';
 import { useTravel } from './use-travel';
-import { fullName, type Wording, wordingOf } from './wording';
+import { describeArrow, fullName, type Wording, wordingOf } from './wording';
 
 const StateDetails = late(async () => (await import('./state-details')).StateDetails);
 
@@ -126,6 +126,8 @@ function LiveSheet({
       'aria-label': t('story.states.about', { state: fullName(state, wording) }),
       'aria-expanded': state === opened,
     }),
+    // A label has its meaning from its arrow, which a listener cannot see.
+    arrow: (arrow, cause) => ({ role: 'img', 'aria-label': describeArrow(arrow, cause, wording) }),
     token: (token) => ({
       ...buttonFor(() => select(token.isSelected ? null : { type: 'process', id: token.process })),
       'aria-label': describeToken(token, t, wording),

@@ -45,3 +45,6 @@ export function roomFor({ label, causes }: Arrow, wording: Wording, limit: numbe
 /** The name of a state after that of its group. */
 export const fullName = ({ id, group }: DrawnState, { name }: Wording): string =>
   group === null ? name(id) : `${name(group)} · ${name(id)}`;
+
+export const describeArrow = ({ from, to }: Arrow, cause: string, wording: Wording): string =>
+  `${wording.name(from)} → ${wording.name(to)}: ${wording.cause(cause)}`;

@@ -36,7 +36,7 @@ export function Contents({ missing }: ContentsProps): JSX.Element {
       <header>
         <ScreenTitle>{t('course.title')}</ScreenTitle>
         <p>{t('course.about', { count: lessons.length })}</p>
-        <Onward />
+        <Onward isPhone={isPhone} />
       </header>
       {shown.map((each) => (
         <PartList key={each.part} {...each} strip={isPhone ? null : each.strip} />
@@ -62,7 +62,7 @@ const partsOf = ({ lessons: all, strips }: Course): readonly ShownPart[] =>
     return lessons.length === 0 ? [] : { part, lessons, strip: strips[part] ?? null };
   });
 
-function Onward(): JSX.Element {
+function Onward({ isPhone }: { readonly isPhone: boolean }): JSX.Element {
   const t = useWords();
   const named = useNamed();
   const { lessons, questions, cardIds } = useCourse();
@@ -70,8 +70,18 @@ function Onward(): JSX.Element {
   const progress = useProgress();
   const next = lessonToRead(progress, lessons);
   const due = dueOf(progress, [...questions.map(({ id }) => id), ...cardIds], Date.now()).length;
+  const goOn = next && (
+    <PlaceLink
+      to={{ screen: 'lesson', id: next.id, stop: stopToRead(progress, next) }}
+      className={buttonClass('primary')}
+      data-testid="course-go-on"
+    >
+      {t(progress.lessons === undefined ? 'course.begin' : 'course.goOn', named(next))}
+    </PlaceLink>
+  );
   return (
     <div className="course-row">
+      {isPhone && goOn}
       <PlaceLink
         to={{ screen: 'revise', filter: 'frequent', lesson: null }}
         className={buttonClass('plain', 'contents-revise')}
@@ -83,15 +93,7 @@ function Onward(): JSX.Element {
           {t('course.due', { count: due })}
         </Button>
       )}
-      {next && (
-        <PlaceLink
-          to={{ screen: 'lesson', id: next.id, stop: stopToRead(progress, next) }}
-          className={buttonClass('primary')}
-          data-testid="course-go-on"
-        >
-          {t(progress.lessons === undefined ? 'course.begin' : 'course.goOn', named(next))}
-        </PlaceLink>
-      )}
+      {!isPhone && goOn}
     </div>
   );
 }
