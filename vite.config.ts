@@ -33,7 +33,7 @@ function strictPolicy(): Plugin {
  */
 const together = Object.entries({
   visit:
-    /\/(?:visit\/index|page-bars|offline\/start|load-run|open-link|use-(?:when-)?loaded|use-heading|screen-title|picture-room|base-32|save-file)\.tsx?$/,
+    /\/(?:visit\/index|page-bars|offline\/start|load-run|open-link|use-(?:when-)?loaded|use-heading|screen-title|in-language|picture-room|base-32|save-file)\.tsx?$/,
   'course-page': /\/(?:course-page|lecture-phrases|browser-wire|class\/(?:model\/)?(?:messages|line|pieces))\.tsx?$/,
   strip: /\/strip-picture\.tsx$/,
   course: /\/(?:app\/course-frame|around\/links|storage-notes|reading-on)\.tsx?$/,

@@ -1,8 +1,11 @@
+import { samplePdf } from '../src/features/course/ui/pdf/pdf-fixture';
+import { packLecture } from '../src/features/lecture/model/lecture-link';
 import { linkTo } from '../src/features/practice/model/assignment-link';
 import { homeworkOf } from '../src/features/practice/model/homework';
-import { claim, leaders, openPage, toEnd, whenIndexed } from './ensemble-page';
+import { claim, leaders, openPage, pressInHeader, resize, toEnd, whenIndexed } from './ensemble-page';
+import { sideways, upright } from './phones';
 import { expect, test } from './test';
-import { activate, listen, tabTo } from './without-sight';
+import { activate, listen, misplaced, tabTo } from './without-sight';
 
 const button = (within, name) => within.getByRole('button', { name });
 
@@ -22,6 +25,59 @@ test('the first stop of Play leads to Kill, and the act and each step are spoken
   const reason = await page.getByTestId('reason').textContent();
   expect(reason).not.toBe('');
   await expect.poll(heard).toContain(`${await claim(page).textContent()} ${reason}`);
+});
+
+test('controls are read in the order in which they stand', async ({ page }) => {
+  await openPage(page);
+  await pressInHeader(page, 'protocol-paxos');
+  await page.locator('[data-process=A1]').waitFor();
+  await toEnd(page);
+  await page.getByTestId('decided-line').waitFor(whenIndexed);
+  expect(await misplaced(page.locator('.variant-line button, .card, .band-tabs'))).toEqual([]);
+  await pressInHeader(page, 'protocol-zookeeper');
+  await page.locator('[data-process=S5]').waitFor();
+  await toEnd(page);
+  await page.getByTestId('act-kill').click();
+  await expect(page.getByRole('img', { name: 'LOOKING → LEADING: it is elected' })).toBeVisible();
+  // A phone opens a view only on request.
+  await page.getByTestId('tab-messages').click();
+  await page.getByTestId('tab-states').click();
+  for (const { viewport } of [upright, sideways]) {
+    await resize(page, viewport);
+    await page.getByTestId('undo-choice').waitFor();
+    expect(await misplaced(page.locator(':is(.band-bar, .story-history) button:visible'))).toEqual([]);
+    expect(await misplaced(page.locator('.states-picture [data-state]:not([data-state*="."])'))).toEqual([]);
+  }
+  await page.goto('/#course');
+  await page.getByTestId('course-go-on').waitFor();
+  expect(await misplaced(page.locator('.contents header .button'))).toEqual([]);
+});
+
+test('a teacher’s text has its own language', async ({ page }) => {
+  const lecture =
+    '---\ntitle: 第三周\n---\n\n## slide: 多数派\n\n任意两个**多数派**都相交。\n\nWho has the newest log?\n';
+  const languageOf = (text: string) =>
+    page
+      .locator('main article')
+      .getByText(text)
+      .evaluate((element) => element.closest('[lang]').lang);
+  const languages = () => Promise.all(['第三周', '任意两个', 'Who has'].map(languageOf));
+  await page.goto(`/#lecture=${packLecture(lecture)}`);
+  expect(await languages()).toEqual(['zh', 'zh', 'en']);
+  await pressInHeader(page, 'language-zh-CN');
+  await expect.poll(languages).toEqual(['zh-CN', 'zh-CN', 'en']);
+  await page.goto(await linkTo(homeworkOf({ title: 'Who leads?', tasks: [{ id: 'who-leads/1' }] }), '/'));
+  await expect(page.getByRole('heading', { name: 'Who leads?' })).toHaveAttribute('lang', 'en');
+});
+
+test('a page of a PDF has the language of its script, or else that of its file', async ({ page }) => {
+  await page.goto('/#teach');
+  const buffer = samplePdf({ pages: 2, language: 'de-DE' });
+  await page.getByTestId('lecture-open').setInputFiles({ name: 'week.pdf', mimeType: 'application/pdf', buffer });
+  const text = page.getByTestId('slide').getByTestId('pdf-text');
+  await expect(text).toHaveAttribute('lang', 'de', whenIndexed);
+  await page.getByTestId('lecture-stop').last().click();
+  await expect(text).toHaveAttribute('lang', 'zh');
 });
 
 test('character keys stay off after a reload, and the search leads back to their switch', async ({ page }) => {

@@ -1,6 +1,6 @@
 import type { JSX, ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { useWordsOf, WordsContext } from '../engine/i18n/use-words';
+import { LanguageContext, useWordsOf, WordsContext } from '../engine/i18n/use-words';
 import type { PageStore } from '../state/page/contract';
 import { PageProvider } from '../state/page/use-page';
 import { useFieldLimits } from '../ui/hooks/use-field-limits';
@@ -10,13 +10,16 @@ import { addOnsOf } from './registry';
 
 /** Gives the views their stores and their texts, and shows an error in their place. */
 export function PageFrame({ page, children }: { readonly page: PageStore; readonly children: ReactNode }): JSX.Element {
-  const words = useWordsOf(useStore(page, ({ language }) => language));
+  const language = useStore(page, (state) => state.language);
+  const words = useWordsOf(language);
   useFieldLimits(words);
   return (
     <ErrorBoundary page={page}>
       <PageProvider page={page}>
         <WordsContext value={words}>
-          <AddOnsContext value={addOnsOf}>{children}</AddOnsContext>
+          <LanguageContext value={language}>
+            <AddOnsContext value={addOnsOf}>{children}</AddOnsContext>
+          </LanguageContext>
         </WordsContext>
       </PageProvider>
     </ErrorBoundary>

@@ -5,6 +5,9 @@ import { createTranslator, onTexts, type Translate } from './translator';
 /** The texts in the user's language. The app provides them. Tests without a provider get English. */
 export const WordsContext = createContext<Translate>(createTranslator('en'));
 
+/** The language of those texts. */
+export const LanguageContext = createContext<LanguageTag>('en');
+
 /** `const t = useWords(); t('stage.quorum', { need: 3 })`. */
 export const useWords = (): Translate => useContext(WordsContext);
 

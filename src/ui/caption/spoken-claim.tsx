@@ -7,10 +7,11 @@ import { LiveText } from '../controls/live-text';
 interface SpokenClaimProps {
   readonly text: string;
   readonly reason?: string;
+  readonly lang?: string | undefined;
 }
 
 /** What the page shows. `undoable` changes with each act of the user, and with each new run. */
-type Shown = Required<SpokenClaimProps> & Pick<PlayerState, 'isPlaying' | 'undoable'>;
+type Shown = Required<Omit<SpokenClaimProps, 'lang'>> & Pick<PlayerState, 'isPlaying' | 'undoable'>;
 
 /** The last claim for the screen reader, and when it has read it. */
 interface Spoken extends Shown {
@@ -18,7 +19,7 @@ interface Spoken extends Shown {
 }
 
 /** Reads each new claim aloud, in a pause with its reason. While the run plays, the newest waits until the last has been read. */
-export function SpokenClaim({ text, reason = '' }: SpokenClaimProps): JSX.Element {
+export function SpokenClaim({ text, reason = '', lang }: SpokenClaimProps): JSX.Element {
   const isPlaying = usePlayer((state) => state.isPlaying);
   const undoable = usePlayer((state) => state.undoable);
   const [spoken, speak] = useState<Spoken | null>(null);
@@ -31,7 +32,7 @@ export function SpokenClaim({ text, reason = '' }: SpokenClaimProps): JSX.Elemen
     const timer = setTimeout(say, delay);
     return () => clearTimeout(timer);
   }, [spoken, text, reason, isPlaying, undoable]);
-  return <LiveText text={spoken === null ? '' : `${spoken.text} ${spoken.reason}`.trim()} />;
+  return <LiveText lang={lang} text={spoken === null ? '' : `${spoken.text} ${spoken.reason}`.trim()} />;
 }
 
 /** In milliseconds. Null if there is nothing new to say. The result of the user's own act never waits. */

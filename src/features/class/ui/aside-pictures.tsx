@@ -9,6 +9,7 @@ import { stretchOf } from '../../../engine/lessons/position';
 import type { Picture, Stretch } from '../../../engine/lessons/staging';
 import { factsOfView } from '../../../engine/story/view-facts';
 import { PageProvider, usePage } from '../../../state/page/use-page';
+import { InLanguage } from '../../../ui/controls/in-language';
 import type { Kind } from '../../../ui/layout/measures';
 import { StopPicture } from '../../course/ui/picture/stop-picture';
 import { useStopPage } from '../../course/ui/picture/use-stop-page';
@@ -70,7 +71,9 @@ function BothRuns({ stop, option, kind }: BothRunsProps): JSX.Element {
   return (
     <div className="class-both" data-testid="class-both">
       <section className="class-run">
-        <h2>{`(${letterOf(option)}) ${plainText(choices[option] ?? [])}`}</h2>
+        <h2>
+          ({letterOf(option)}) <InLanguage text={plainText(choices[option] ?? [])} />
+        </h2>
         <p>
           {t(isOff ? 'class.both.without' : 'class.both.with')} {t(ruleText(second.entry, rule))}
         </p>

@@ -1,6 +1,7 @@
 import type { JSX } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import { Button } from '../../../ui/controls';
+import { InLanguage } from '../../../ui/controls/in-language';
 import { type Course, usePractise } from '../../course/ui/use-course';
 import type { Miss } from '../model/misses';
 
@@ -19,9 +20,17 @@ export function MissList({ misses, course }: MissListProps): JSX.Element {
       {misses.length === 0 && <p>{t('class.misses.none')}</p>}
       {misses.map(({ question, chosen, right, at }) => (
         <section key={`${at} ${question}`} data-testid="class-miss">
-          <h2>{question}</h2>
-          <p>{t('class.misses.chosen', { option: chosen })}</p>
-          <p>{t('class.misses.right', { option: right })}</p>
+          <h2>
+            <InLanguage text={question} />
+          </h2>
+          <p>
+            {t('class.misses.chosen', { option: '' })}
+            <InLanguage text={chosen} />
+          </p>
+          <p>
+            {t('class.misses.right', { option: '' })}
+            <InLanguage text={right} />
+          </p>
         </section>
       ))}
       {isPractised && (

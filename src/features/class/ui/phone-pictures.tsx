@@ -68,7 +68,9 @@ export function LiveStop({ stop, number, isTurned, moment, leave, ballot }: Live
     return (
       <>
         <h2 data-testid="class-page">{t('course.pdf.onProjector', { number })}</h2>
-        <p>{headingOf(stop, headline, t)}</p>
+        <p>
+          <HeadingText heading={headingOf(stop, headline, t)} text={{ headline }} />
+        </p>
         <Prose blocks={blocks} />
         {ballot(isTurned)}
       </>

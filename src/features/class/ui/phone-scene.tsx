@@ -6,6 +6,7 @@ import { letterOf, textOf } from '../../../engine/lessons/lesson-text';
 import type { PerformedStop } from '../../../engine/lessons/perform-lesson';
 import { usePage } from '../../../state/page/use-page';
 import { Button } from '../../../ui/controls';
+import { InLanguage, useLanguageOf } from '../../../ui/controls/in-language';
 import type { Loaded } from '../../../ui/late/use-loaded';
 import { useStoryMeasures } from '../../../ui/layout/use-story';
 import { takeLostFocus } from '../../../ui/screen/screen-title';
@@ -62,7 +63,11 @@ export function PhoneScene({ session, scene, place, course }: SceneProps): JSX.E
         {isBallotFirst && (
           <>
             <h2>
-              {aside !== null ? t('class.break') : stop === null ? poll?.question : textOf(stop, language).headline}
+              {aside !== null ? (
+                t('class.break')
+              ) : (
+                <InLanguage text={stop === null ? (poll?.question ?? '') : textOf(stop, language).headline} />
+              )}
             </h2>
             <Ballot {...{ pictures, session, scene, stop }} isRevealed={isTurned} />
           </>
@@ -104,6 +109,7 @@ interface BallotProps extends Omit<SceneProps, 'place' | 'course'> {
 function Ballot({ pictures, session, scene: { poll, solutions }, stop, isRevealed }: BallotProps): JSX.Element | null {
   const t = useWords();
   const language = usePage((page) => page.language);
+  const languageOf = useLanguageOf();
   const vote = useStore(session.store, ({ seat }) => poll && voteIn(seat, poll.id));
   if (poll === null) return null;
   const { split, kind } = poll;
@@ -114,7 +120,11 @@ function Ballot({ pictures, session, scene: { poll, solutions }, stop, isReveale
   const answer = isRevealed ? solutions.find((each) => each.poll === poll.id)?.answer : undefined;
   const standing = vote === null ? 'none' : standingOf(vote);
   const chosen = (standing === 'late' ? vote?.counted : vote?.choice) ?? null;
-  const named = (option: number): string => `(${letterOf(option)}) ${labels[option]}`;
+  const named = (option: number): JSX.Element => (
+    <>
+      ({letterOf(option)}) <InLanguage text={labels[option] ?? ''} />
+    </>
+  );
   return (
     <>
       <div className="class-ballot" data-kind={kind}>
@@ -123,6 +133,7 @@ function Ballot({ pictures, session, scene: { poll, solutions }, stop, isReveale
             // biome-ignore lint/suspicious/noArrayIndexKey: the options keep their order
             key={i}
             type="button"
+            lang={languageOf(label)}
             aria-pressed={i === chosen}
             aria-disabled={split !== null}
             data-right={answer === undefined ? undefined : i === answer}

@@ -1,4 +1,5 @@
 import { type JSX, useEffect, useId, useRef } from 'react';
+import { useLanguageOf } from '../../../ui/controls/in-language';
 import { useStoryMeasures } from '../../../ui/layout/use-story';
 import { sayingOf } from '../../../ui/stage/saying';
 
@@ -12,6 +13,7 @@ interface HeadlineProps {
 /** A question or an answer, and a smaller line below it. It takes the focus, so that a screen reader reads it. */
 export function Headline({ claim, reason }: HeadlineProps): JSX.Element {
   const measures = useStoryMeasures();
+  const languageOf = useLanguageOf();
   const heading = useRef<HTMLHeadingElement>(null);
   const reasonId = useId();
   // biome-ignore lint/correctness/useExhaustiveDependencies: each new text takes the focus
@@ -32,6 +34,7 @@ export function Headline({ claim, reason }: HeadlineProps): JSX.Element {
         <h1
           ref={heading}
           tabIndex={-1}
+          lang={languageOf(claim)}
           aria-describedby={reasonId}
           className={`story-claim fits-${claimFit}`}
           data-testid="study-claim"

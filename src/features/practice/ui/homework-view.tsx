@@ -2,6 +2,7 @@ import { type JSX, useMemo, useRef } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import { problemText } from '../../../engine/scenario/transcript';
 import { Button, Field, Input, Notice } from '../../../ui/controls';
+import { useLanguageOf } from '../../../ui/controls/in-language';
 import { ScreenTitle } from '../../../ui/screen/screen-title';
 import { longestName, tasksFor, tidyName } from '../model/homework';
 import { poseHomework } from '../model/pose-task';
@@ -35,6 +36,8 @@ function Start({ name, round }: RoundProps): JSX.Element {
   const t = useWords();
   const { store } = useStudy();
   const { assignment, items } = round;
+  const languageOf = useLanguageOf();
+  const title = assignment?.title || t('study.homework.untitled');
   const hasNumbers = !items.every(isSameForAll);
   const asksForId = assignment?.homework?.asksForId === true;
   const typed = tidyName(assignment?.student ?? '');
@@ -54,7 +57,7 @@ function Start({ name, round }: RoundProps): JSX.Element {
         else refuse();
       }}
     >
-      <ScreenTitle>{assignment?.title || t('study.homework.untitled')}</ScreenTitle>
+      <ScreenTitle lang={languageOf(title)}>{title}</ScreenTitle>
       <p className="study-lead">{t('study.homework.about', { count: items.length, hasNumbers })}</p>
       <Field label={t(asksForId ? 'study.homework.id' : 'study.homework.student')}>
         <Input

@@ -1,6 +1,7 @@
 import type { JSX } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import { Button, Field, Input } from '../../../ui/controls';
+import { InLanguage } from '../../../ui/controls/in-language';
 import { ScreenTitle } from '../../../ui/screen/screen-title';
 import { type Item, questionOf } from '../model/round';
 import type { RoundProps } from './round-view';
@@ -21,7 +22,9 @@ export function RoundStart({ name, round }: RoundProps): JSX.Element {
         beginAs(store, name, round);
       }}
     >
-      <ScreenTitle>{round.assignment?.title || t('study.assignment.untitled')}</ScreenTitle>
+      <ScreenTitle>
+        <InLanguage text={round.assignment?.title || t('study.assignment.untitled')} />
+      </ScreenTitle>
       <p className="study-lead">{t('study.assignment.about', { count: round.items.length })}</p>
       <Student name={name} round={round} />
       <div className="study-onward">

@@ -1,11 +1,12 @@
 import { type JSX, useId, useReducer } from 'react';
 import { useWords } from '../../../../engine/i18n/use-words';
-import { headlinePhrases } from '../../../../engine/lessons/lesson';
+import { headlinePhrases, plainText } from '../../../../engine/lessons/lesson';
 import { letterOf, textOf } from '../../../../engine/lessons/lesson-text';
 import { hasPicture } from '../../../../engine/lessons/position';
 import { voteLine } from '../../../../engine/lessons/vote-line';
 import { PageProvider, usePage } from '../../../../state/page/use-page';
 import { Button } from '../../../../ui/controls';
+import { useLanguageOf } from '../../../../ui/controls/in-language';
 import { useMeasures } from '../../../../ui/layout/measures';
 import { ScreenTitle } from '../../../../ui/screen/screen-title';
 import type { OwnStopProps } from '../../../practice/ui/own/ports';
@@ -22,6 +23,7 @@ export function HomeworkStop(props: OwnStopProps): JSX.Element {
   const t = useWords();
   const { kind } = useMeasures(false);
   const language = usePage((page) => page.language);
+  const languageOf = useLanguageOf();
   const verdictId = useId();
   const [showsQuestion, turn] = useReducer((shows) => !shows, false);
   const isTurned = isHandedIn && !showsQuestion;
@@ -36,7 +38,11 @@ export function HomeworkStop(props: OwnStopProps): JSX.Element {
       <PageProvider page={page}>
         <div className="homework-stop" data-testid="homework-stop">
           <header>
-            <ScreenTitle aria-describedby={isHandedIn ? verdictId : undefined} data-testid="study-claim">
+            <ScreenTitle
+              lang={languageOf(text.headline)}
+              aria-describedby={isHandedIn ? verdictId : undefined}
+              data-testid="study-claim"
+            >
               <Phrases phrases={headlinePhrases(text)} />
             </ScreenTitle>
             <Prose blocks={text.blocks} />
@@ -73,12 +79,14 @@ export function HomeworkStop(props: OwnStopProps): JSX.Element {
 
 function Options({ own, isHandedIn, chosen, choose }: OwnStopProps): JSX.Element[] {
   const language = usePage((page) => page.language);
+  const languageOf = useLanguageOf();
   useRunKeys(isHandedIn ? undefined : choose);
   return textOf(own.asked, language).choices.map((phrases, i) => (
     <button
       key={letterOf(i)}
       type="button"
       className="lesson-option"
+      lang={languageOf(plainText(phrases))}
       aria-pressed={isHandedIn ? i === chosen : undefined}
       aria-disabled={isHandedIn}
       data-right={isHandedIn ? i === own.stop.answer : undefined}

@@ -17,6 +17,7 @@ import type { PerformedLesson, PerformedStop } from '../../../../engine/lessons/
 import { hasPicture, isAsking, isTask, stopsInSight } from '../../../../engine/lessons/position';
 import { factsOfView } from '../../../../engine/story/view-facts';
 import { PageProvider, usePage } from '../../../../state/page/use-page';
+import { useLanguageOf } from '../../../../ui/controls/in-language';
 import { useMeasures } from '../../../../ui/layout/measures';
 import { ScreenTitle } from '../../../../ui/screen/screen-title';
 import { PagesAhead } from '../pdf/pages-ahead';
@@ -58,6 +59,8 @@ export function LessonReader(props: LessonReaderProps): JSX.Element {
   const pinned = useMemo(() => pinnedPicture(measures), [measures]);
   const t = useWords();
   const language = usePage((page) => page.language);
+  const languageOf = useLanguageOf();
+  const title = titleOf(lesson, language);
   const route = usePage((page) => page.where.route);
   const [choices, setChoices] = useState(choicesAtChart.get(route) ?? {});
   if (lesson.stops[stop]?.chart) choicesAtChart.set(route, choices);
@@ -135,7 +138,7 @@ export function LessonReader(props: LessonReaderProps): JSX.Element {
       <article ref={text} className="lesson-text">
         <header>
           <p>{caption}</p>
-          <ScreenTitle>{titleOf(lesson, language)}</ScreenTitle>
+          <ScreenTitle lang={languageOf(title)}>{title}</ScreenTitle>
           <div className="lesson-tools">
             <LessonTools lesson={lesson} isInMenu={kind === 'phone'} />
             {tools}

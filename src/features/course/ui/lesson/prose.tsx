@@ -2,8 +2,16 @@
 
 import { createContext, Fragment, type JSX, type ReactNode, use } from 'react';
 import { useWords } from '../../../../engine/i18n/use-words';
-import { type Block, type Headline, isFormula, type Link, type Phrase } from '../../../../engine/lessons/lesson';
+import {
+  type Block,
+  type Headline,
+  isFormula,
+  type Link,
+  type Phrase,
+  plainText,
+} from '../../../../engine/lessons/lesson';
 import { isEmbedded } from '../../../../engine/lessons/pictures';
+import { InLanguage } from '../../../../ui/controls/in-language';
 import { Formula } from './formula';
 
 /** What makes the text of a stop respond. Without it, the text is plain, as on paper. */
@@ -97,11 +105,11 @@ const tags: Partial<Record<Phrase['style'], 'em' | 'strong' | 'del' | 'code'>> =
 };
 
 export const Phrases = ({ phrases }: { readonly phrases: readonly Phrase[] }): JSX.Element => (
-  <>
+  <InLanguage text={plainText(phrases)}>
     {phrases.map((phrase, i) => (
       <PhraseView key={i} phrase={phrase} />
     ))}
-  </>
+  </InLanguage>
 );
 
 function PhraseView({ phrase }: { readonly phrase: Phrase }): ReactNode {
@@ -159,12 +167,12 @@ function responding({ text, style, link }: Phrase, { names, point, follow }: Res
 }
 
 /** A headline with the kind of its stop. `heading` is the same as plain text, and ends with the headline. */
-export const HeadingText = ({ heading, text }: { readonly heading: string; readonly text: Headline }): ReactNode =>
-  text.richHeadline === undefined ? (
-    heading
-  ) : (
+export function HeadingText({ heading, text }: { readonly heading: string; readonly text: Headline }): ReactNode {
+  const { headline, richHeadline } = text;
+  return (
     <>
-      {heading.slice(0, heading.lastIndexOf(text.headline))}
-      <Phrases phrases={text.richHeadline} />
+      {heading.slice(0, heading.lastIndexOf(headline))}
+      {richHeadline === undefined ? <InLanguage text={headline} /> : <Phrases phrases={richHeadline} />}
     </>
   );
+}

@@ -1,9 +1,11 @@
 import { type JSX, useRef } from 'react';
 import { useWords } from '../../../../engine/i18n/use-words';
+import { plainText } from '../../../../engine/lessons/lesson';
 import { headingOf, textOf } from '../../../../engine/lessons/lesson-text';
 import type { PerformedStop } from '../../../../engine/lessons/perform-lesson';
 import { usePage } from '../../../../state/page/use-page';
 import { Button } from '../../../../ui/controls';
+import { useLanguageOf } from '../../../../ui/controls/in-language';
 import { KeyPointList, StopTable } from './key-points';
 import { HeadingText, Phrases, Prose } from './prose';
 
@@ -29,6 +31,7 @@ const useText = (stop: PerformedStop): ReturnType<typeof textOf> =>
 export function StopSection({ stop, choice, choose }: StopSectionProps): JSX.Element {
   const t = useWords();
   const text = useText(stop);
+  const languageOf = useLanguageOf();
   const { headline, blocks, choices, afterwards, keyPoints } = text;
   const heading = (
     <h2>
@@ -72,6 +75,7 @@ export function StopSection({ stop, choice, choose }: StopSectionProps): JSX.Ele
                 key={i}
                 type="button"
                 className="lesson-option"
+                lang={languageOf(plainText(phrases))}
                 aria-pressed={i === (choice ?? 0)}
                 onClick={() => choose(i)}
               >
@@ -112,6 +116,7 @@ function Prediction({
   const t = useWords();
   const text = useText(stop);
   const { headline, blocks, choices, afterwards } = text;
+  const languageOf = useLanguageOf();
   const isOpen = choice === undefined;
   const answer = useRef<HTMLButtonElement>(null);
   const show = (): void => {
@@ -133,6 +138,7 @@ function Prediction({
             type="button"
             className="lesson-option"
             ref={i === (stop.answer ?? 0) ? answer : undefined}
+            lang={languageOf(plainText(phrases))}
             aria-pressed={i === choice}
             aria-disabled={!isOpen}
             data-right={isOpen || stop.answer === null ? undefined : i === stop.answer}

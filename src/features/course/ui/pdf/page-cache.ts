@@ -12,6 +12,7 @@ export interface PageRequest {
 export interface LoadedPage {
   readonly picture: HTMLCanvasElement | null;
   readonly lines: readonly string[];
+  readonly language?: Pdf['language'];
 }
 
 export interface PageCache {
@@ -82,7 +83,7 @@ export function pageCache(queue: PdfQueue): PageCache {
 
 async function loadPage(pdf: Pdf, { page, room }: PageRequest, signal: AbortSignal): Promise<LoadedPage> {
   const lines = linesOf(await pdf.read(page));
-  return { lines, picture: room && (await pdf.draw(page, room, signal)) };
+  return { lines, language: pdf.language, picture: room && (await pdf.draw(page, room, signal)) };
 }
 
 /** Garbage collection frees the pixels of a canvas late, and Safari limits their sum. */

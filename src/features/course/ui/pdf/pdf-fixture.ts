@@ -5,6 +5,7 @@ interface Sample {
   /** The number in the text of each page, if it is not that of the page. */
   readonly topics?: readonly number[];
   readonly isLocked?: boolean;
+  readonly language?: string;
   /** The side of a picture of noise on each page, in pixels. */
   readonly noise?: number;
 }
@@ -13,12 +14,19 @@ interface Sample {
 export const colourOfPage = (page: number): readonly number[] => [(page * 40) % 256, 90, 200];
 
 /** Slides in 16:9. The last one also says 共识, in an encoding that needs a character map. */
-export function samplePdf({ pages, title = 'Topic', topics = [], isLocked = false, noise = 1 }: Sample): Buffer {
+export function samplePdf({
+  pages,
+  title = 'Topic',
+  topics = [],
+  isLocked = false,
+  language,
+  noise = 1,
+}: Sample): Buffer {
   const numbers = Array.from({ length: pages }, (_, i) => i + 1);
   const objectOf = (page: number): number => 2 + 3 * page;
   const picture = Buffer.from(Array.from({ length: noise * noise }, (_, i) => (i * i) % 251)).toString('latin1');
   const objects = [
-    '<< /Type /Catalog /Pages 2 0 R >>',
+    `<< /Type /Catalog /Pages 2 0 R ${language ? `/Lang (${language}) ` : ''}>>`,
     `<< /Type /Pages /Count ${pages} /Kids [${numbers.map((page) => `${objectOf(page)} 0 R`).join(' ')}] >>`,
     '<< /Type /Font /Subtype /Type1 /BaseFont /Helvetica >>',
     `<< /Type /Font /Subtype /Type0 /BaseFont /STSong-Light /Encoding /GBK-EUC-H /DescendantFonts [

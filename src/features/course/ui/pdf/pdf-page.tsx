@@ -1,5 +1,6 @@
 import { type JSX, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { useWords } from '../../../../engine/i18n/use-words';
+import { useLanguageOf } from '../../../../ui/controls/in-language';
 import { copyCanvas, freeCanvas, type LoadedPage } from './page-cache';
 import type { PageProblem } from './pdf-queue';
 import { ranks, storedPages } from './stored-pages';
@@ -40,7 +41,7 @@ function Page({ pdf, page }: PdfPageProps): JSX.Element {
     <div className="pdf-page" data-testid="pdf-page" data-page={page} data-state={isDrawn ? 'drawn' : shown}>
       <canvas ref={canvas} role="img" aria-label={name} hidden={!isDrawn} />
       {isDrawn ? (
-        <Lines lines={shown.lines} />
+        <Lines {...shown} />
       ) : (
         <p>
           <strong>{name}</strong>
@@ -60,18 +61,20 @@ function Page({ pdf, page }: PdfPageProps): JSX.Element {
 
 /** The text of a page for screen readers, without its picture. */
 export function PdfText({ pdf, page }: PdfPageProps): JSX.Element {
-  const [lines, setLines] = useState<readonly string[]>([]);
+  const [text, setText] = useState<PageText>({ lines: [] });
   useEffect(() => {
     if (pdf === undefined) return;
     return storedPages.hold({ pdf, page, room: null }, ranks.text, (loaded) => {
-      if (typeof loaded === 'object') setLines(loaded.lines);
+      if (typeof loaded === 'object') setText({ lines: loaded.lines, language: loaded.language });
     });
   }, [pdf, page]);
-  return <Lines lines={lines} />;
+  return <Lines {...text} />;
 }
 
-const Lines = ({ lines }: Pick<LoadedPage, 'lines'>): JSX.Element => (
-  <div className="visually-hidden" data-testid="pdf-text">
+type PageText = Pick<LoadedPage, 'lines' | 'language'>;
+
+const Lines = ({ lines, language }: PageText): JSX.Element => (
+  <div className="visually-hidden" lang={useLanguageOf()(lines.join(' '), language)} data-testid="pdf-text">
     {lines.map((line, i) => (
       // biome-ignore lint/suspicious/noArrayIndexKey: lines can repeat, and keep their order
       <p key={i}>{line}</p>

@@ -12,6 +12,8 @@ export interface Size {
 /** Use it for one page at a time. Pages count from 1. */
 export interface Pdf {
   readonly pageCount: number;
+  /** What the file states, such as `de`. */
+  readonly language?: string | undefined;
   /** The largest picture of the page that fits into `room`. */
   draw(page: number, room: Size, signal: AbortSignal): Promise<HTMLCanvasElement>;
   read(page: number): Promise<readonly TextPiece[]>;
@@ -65,7 +67,8 @@ export async function openPdf(data: Uint8Array): Promise<Pdf | OpeningProblem> {
     verbosity: library.VerbosityLevel.ERRORS,
   });
   try {
-    return wrap(await task.promise);
+    const file = await task.promise;
+    return wrap(file, await statedLanguage(file));
   } catch (error) {
     await task.destroy();
     return error instanceof Error && error.name === 'PasswordException' ? 'locked' : 'damaged';
@@ -86,10 +89,15 @@ async function download(path: string): Promise<ArrayBuffer> {
   return response.arrayBuffer();
 }
 
+async function statedLanguage(file: PDFDocumentProxy): Promise<string | undefined> {
+  const { info } = await file.getMetadata().catch(() => ({ info: {} }));
+  return /^[a-z]{2,3}\b/i.exec('Language' in info ? String(info.Language ?? '') : '')?.[0];
+}
+
 /** pdf.js keeps fonts and repeated images until it is told to drop them. */
 const pagesBetweenCleanups = 40;
 
-function wrap(file: PDFDocumentProxy): Pdf {
+function wrap(file: PDFDocumentProxy, language: string | undefined): Pdf {
   let uses = 0;
   async function withPage<T>(number: number, work: (page: PDFPageProxy) => Promise<T>): Promise<T> {
     // It refuses while a cancelled drawing winds down. The next cleanup makes up for that.
@@ -99,6 +107,7 @@ function wrap(file: PDFDocumentProxy): Pdf {
   }
   return {
     pageCount: file.numPages,
+    language,
     draw: (number, room, signal) => withPage(number, (page) => draw(page, room, signal)),
     read: (number) => withPage(number, read),
     close: () => file.loadingTask.destroy(),

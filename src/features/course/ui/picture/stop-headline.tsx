@@ -12,6 +12,7 @@ import { usePlayer, usePlayerStore, useThrottledPlayer } from '../../../../state
 import { useReason } from '../../../../ui/actions/by-hand/use-reason';
 import { NoticeLine } from '../../../../ui/caption/notice-line';
 import { SpokenClaim } from '../../../../ui/caption/spoken-claim';
+import { useLanguageOf } from '../../../../ui/controls/in-language';
 import { LiveText } from '../../../../ui/controls/live-text';
 import { useStoryMeasures, useToldRun } from '../../../../ui/layout/use-story';
 import { sayingOf } from '../../../../ui/stage/saying';
@@ -38,6 +39,7 @@ export const OnGoalReached = createContext<((stop: PerformedStop) => void) | nul
 /** What the stop says, and below it what the run says. */
 export function StopHeadline({ stop, isTurned, line = [] }: StopHeadlineProps): JSX.Element {
   const t = useWords();
+  const languageOf = useLanguageOf();
   const measures = useStoryMeasures();
   const { headline, richHeadline, choices } = textOf(
     stop,
@@ -61,10 +63,16 @@ export function StopHeadline({ stop, isTurned, line = [] }: StopHeadlineProps): 
   const small = isOwn ? because : isReached ? t('course.lesson.reached', { says }) : told;
   // A reason states a rule, which could answer the question.
   const hasReason = measures.kind === 'projector' && small === says && !isAsking(stop, isTurned);
+  const heading = isOwn ? '' : `${large} ${run}`.trim();
   const spoken = isOwn ? says : line.length > 0 ? spokenText(line) : small === large ? '' : small;
   return (
     <header className="stop-headline" data-progress={progress}>
-      <h2 key={large} className={`fits-${sayingOf(large, '', measures).claimFit}`} data-testid="stop-headline">
+      <h2
+        key={large}
+        lang={languageOf(large)}
+        className={`fits-${sayingOf(large, '', measures).claimFit}`}
+        data-testid="stop-headline"
+      >
         {richHeadline && large === headline ? (
           <span>
             <Phrases phrases={richHeadline} />
@@ -79,7 +87,7 @@ export function StopHeadline({ stop, isTurned, line = [] }: StopHeadlineProps): 
         <StopLine blocks={line} />
       ) : (
         <p className={claim?.tone === 'broken' ? 'is-broken' : undefined} data-testid="stop-claim">
-          {run !== '' && <strong>{run}</strong>}
+          {run !== '' && <strong lang={languageOf(run)}>{run}</strong>}
           {small === large ? '' : small}
           {hasReason && (
             <span data-testid="stop-reason">
@@ -92,8 +100,12 @@ export function StopHeadline({ stop, isTurned, line = [] }: StopHeadlineProps): 
       )}
       {use(IsSpoken) && (
         <>
-          <LiveText text={isOwn ? '' : `${large} ${run}`.trim()} />
-          <SpokenClaim text={spoken} reason={isOwn || (hasReason && line.length === 0) ? because : ''} />
+          <LiveText text={heading} lang={languageOf(heading)} />
+          <SpokenClaim
+            text={spoken}
+            lang={languageOf(spoken)}
+            reason={isOwn || (hasReason && line.length === 0) ? because : ''}
+          />
         </>
       )}
     </header>

@@ -1,6 +1,7 @@
 import { type JSX, type ReactNode, use } from 'react';
 import { useWords } from '../../../../engine/i18n/use-words';
 import { Button } from '../../../../ui/controls';
+import { InLanguage } from '../../../../ui/controls/in-language';
 import type { Exercise, OwnVote } from '../../model/exercise';
 import { useSay, useStudy } from '../use-study';
 import type { OwnTextProps } from './ports';
@@ -36,7 +37,7 @@ export function OwnTask({ exercise, own, mine, isHandedIn, answer, children }: O
 
 export function TaskTitle({ exercise: { own, title } }: { readonly exercise: Exercise }): ReactNode {
   const say = useSay();
-  return own ? <OwnText own={own} /> : say(title);
+  return own ? <OwnText own={own} /> : <InLanguage text={say(title)} />;
 }
 
 /** An option of an own task, with its letter. */
