@@ -23,10 +23,27 @@ describe.each(['light', 'dark'] as const)('text in the %s theme', (theme) => {
   const colours = coloursOf(theme);
 
   it.each(pairs)('is legible: %s on %s (WCAG AA)', (text, ground) => {
-    const [dark = 0, light = 0] = [text, ground].map((name) => luminance(colours.get(name))).sort((a, b) => a - b);
-    expect((light + 0.05) / (dark + 0.05)).toBeGreaterThanOrEqual(4.5);
+    expect(contrast(colours, text, ground)).toBeGreaterThanOrEqual(4.5);
   });
 });
+
+describe.each(['light', 'dark'] as const)('drawings in the %s theme', (theme) => {
+  const colours = coloursOf(theme);
+
+  it.each(['ink-3', 'vote-line', ...eras.map((era) => `${era}-line`)])('have visible lines in %s', (line) => {
+    for (const ground of ['paper', 'ground', 'disk'])
+      expect(contrast(colours, line, ground), ground).toBeGreaterThanOrEqual(3);
+  });
+
+  it.each(eras)('show the leader and the followers of %s apart without hue', (era) => {
+    expect(contrast(colours, era, `${era}-mid`)).toBeGreaterThanOrEqual(3);
+  });
+});
+
+function contrast(colours: ReadonlyMap<string, string>, ...names: readonly string[]): number {
+  const [dark = 0, light = 0] = names.map((name) => luminance(colours.get(name))).sort((a, b) => a - b);
+  return (light + 0.05) / (dark + 0.05);
+}
 
 function luminance(hex = 'missing'): number {
   const [r, g, b] = linearOf(hex);

@@ -4,9 +4,9 @@ import { colourOfEra } from '../../engine/story/colour-of-era';
 export const eraName = (era: Era): string => String(colourOfEra(era));
 
 /** Amber if nobody leads, ink if there are no epochs. */
-export function eraColour(era: Era, shade: '' | '-soft' | '-mid' = ''): string {
+export function eraColour(era: Era, shade: '' | '-soft' | '-mid' | '-line' = ''): string {
   const name = eraName(era);
-  if (name === 'none') return shade === '' ? 'var(--ink)' : 'var(--hair)';
+  if (name === 'none') return shade === '' ? 'var(--ink)' : shade === '-line' ? 'var(--ink-3)' : 'var(--hair)';
   return name === 'vacant' ? `var(--vote${shade})` : `var(--e${name}${shade})`;
 }
 

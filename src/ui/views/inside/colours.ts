@@ -21,7 +21,7 @@ export interface Look {
 
 export const looks = {
   /** Without its outline, it would vanish in a figure on white. */
-  paper: { fill: colours.paper, stroke: colours.grey },
+  paper: { fill: colours.paper, stroke: colours.faint },
   grey: { fill: colours.grey },
   ink: { fill: colours.ink, text: colours.paper },
   outline: { fill: colours.paper, stroke: colours.ink },
@@ -31,7 +31,7 @@ export const looks = {
 /** The looks in the colour of an epoch. `vacant` is the amber of an election. */
 export const eraLooks = (era: Era): Readonly<Record<'solid' | 'mid' | 'soft' | 'outline' | 'dashed', Look>> => ({
   solid: { fill: eraColour(era), text: era === 'vacant' ? 'var(--on-vote)' : 'var(--on)' },
-  mid: { fill: eraColour(era, '-mid') },
+  mid: { fill: eraColour(era, '-mid'), stroke: eraColour(era, '-line') },
   soft: { fill: eraColour(era, '-soft') },
   outline: { fill: colours.paper, stroke: eraInk(era) },
   dashed: { fill: colours.paper, stroke: eraInk(era), isDashed: true },
