@@ -165,8 +165,11 @@ test('a student answers each kind of task, and hands the homework in', async ({ 
     // Orca reads on from the caret.
     expect(await page.evaluate(() => getSelection().anchorNode?.parentElement.dataset.testid)).toBe('study-reason');
     if (name === 'who-leads') {
+      const leaderLane = page.getByRole('img', { name: /^Lane of S\d\..* ms, leads, epoch \d/ });
+      await expect(leaderLane).toBeVisible();
       await page.keyboard.press('Home');
       await expect.poll(heard).toContain('Before the question');
+      await expect(leaderLane).toHaveCount(0);
       await page.keyboard.press('End');
       await expect.poll(heard).toMatch(/Back at the question\..*S\d dead/);
     }

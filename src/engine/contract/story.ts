@@ -238,8 +238,8 @@ export interface Place extends Coloured {
   readonly called: Sentence | null;
   /** What it has in memory. A crash loses it. */
   readonly stance: readonly (Sentence | Token)[];
-  /** What its lane on the time line says, so that eras do not differ only by colour. */
-  readonly onLane?: Sentence;
+  /** What its lane on the time line says, so that eras do not differ only by colour. A screen reader gets the form `quoteId`. */
+  readonly onLane?: StorySentence;
   /** What is on its disk besides the log. Null: its card shows no disk. */
   readonly kept: readonly (StorySentence | Token)[] | null;
   /** A part of `kept` has an arrow that points at a newer value. */

@@ -27,6 +27,11 @@ it('leaves out what the picture does not have', () => {
   expect(keyAfter('servers: 3', 'run settled', 'time')).toContain('writing to disk');
 });
 
+it('explains the outlines and numbers of the lanes only in the view Time', () => {
+  expect(keyAfter('servers: 3', 'run settled', 'time')).toContain('a dashed outline');
+  expect(keyAfter('servers: 3', 'run settled')).not.toContain('a dashed outline');
+});
+
 it('says that a majority is one of the voters if there are observers', () => {
   expect(keyAfter('servers: 3\nobservers: 2', 'run settled\nS3 create /a')).toContain(
     'A majority of three voters is two',

@@ -24,14 +24,17 @@ export function MarksKey({ tally, terms, view }: MarksKeyProps): JSX.Element {
   const { story } = usePlayer((state) => state.entry);
   const world = usePlayer(worldAtPlayhead);
   const cell = world.processes.flatMap((each) => story.place(each, world).cells).at(-1);
-  const flights = toArray(useToldRun().telling.flights).filter(({ sentAt }) => sentAt <= world.now);
+  const { telling } = useToldRun();
+  const flights = toArray(telling.flights).filter(({ sentAt }) => sentAt <= world.now);
   const votes = (['vote', 'veto'] as const).filter((form) => flights.some(({ tokens }) => tokens[0]?.form === form));
   const marks = [
     ...voteMarks(votes),
     ...(cell ? keyMarks(paintOf(cell)) : []),
     ...(factsOfView(view).isTimeLine ? [{ ...writeMark, id: 'key.lane' }] : []),
   ];
+  const hasEras = telling.lanes.some(({ spans }) => toArray(spans).some(({ place }) => typeof place.era === 'number'));
   const sentences = [
+    factsOfView(view).isTimeLine && hasEras && 'story.key.outlines',
     'story.key.card',
     'story.key.dots',
     ...terms.filter((term) => term.isMomentary || term.wordsId === undefined),

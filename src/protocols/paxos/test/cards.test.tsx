@@ -19,6 +19,7 @@ import { markupIn } from '../../../ui/page/page-fixture';
 import { RunFrame } from '../../../ui/page/run-frame';
 import { StoryStage } from '../../../ui/page/story-stage';
 import { PrintedTime } from '../../../ui/views/time/printed-time';
+import { StoryTime } from '../../../ui/views/time/story-time';
 import { entries } from '../entries';
 import { portrait } from '../explain/portrait';
 import { told } from './story/told';
@@ -122,6 +123,8 @@ it('the lanes name the ballots, so that they do not differ only by colour', () =
   const [run, trace] = [toldRun(player.getState()), currentTrace(player.getState())];
   const markup = renderToStaticMarkup(<PrintedTime {...{ run, trace }} from={instant(0)} to={endOf(trace)} />);
   expect(markup).toMatch(/class="time-solid"[^>]*>1: x</);
+  // The proposer has finished. Its era is not the number of its ballot.
+  expect(markupIn(page, <StoryTime />)).toMatch(/proposes, ballot 1: x\. At [\d.]+ ms, ballot 1\.[ "]/);
 });
 
 it('does not say that a proposer proposes while it backs off', () => {

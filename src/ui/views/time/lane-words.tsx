@@ -5,7 +5,9 @@ import { at, slice } from '../../../engine/kernel/vector';
 import type { Lane } from '../../../engine/story/telling';
 import { textWidth } from '../../../engine/text/text-width';
 import { short } from './lanes';
-import type { LanesProps } from './past-time';
+import { firstRoom } from './locks';
+import { isSolid } from './looks';
+import { breaksOf, type LanesProps } from './past-time';
 import { laneTop, type TimeLayout } from './time-layout';
 import { positionOf, type TimeScale } from './time-scale';
 
@@ -32,21 +34,18 @@ export function LaneWords({
   const texts = lanes.flatMap((lane, i) =>
     partsOf(lane, sayingOf, scale, layout).map((part) => ({ ...part, lane: i })),
   );
+  const breaks = breaksOf(scale, layout.bar);
   return (
     <g fontSize={size} fontWeight={600}>
       {texts.map(({ lane, from, to, text, role }) => {
-        const taken = marks
-          .filter((mark) => mark.lane === lane)
-          .map(({ x, width }) => [x - width / 2, x + width / 2] as const);
-        const start =
-          Math.max(from, ...taken.filter(([a]) => a < from + size).map(([, b]) => (b < to ? b : from))) + size * 0.4;
-        const end = start + textWidth(text, size, true);
-        if (text === '' || end > to || taken.some(([a, b]) => a < end && b > start)) return null;
+        const room = textWidth(text, size, true) + size * 0.4;
+        const start = text === '' ? undefined : firstRoom({ lane, from, to }, breaks, marks, room, layout.bar);
+        if (start === undefined) return null;
         return (
           <text
             key={`${lane} ${from}`}
-            className={role === 'leads' || role === 'proposes' ? 'time-solid' : undefined}
-            x={short(start)}
+            className={isSolid({ role }) ? 'time-solid' : undefined}
+            x={short(start + size * 0.4)}
             y={short(laneTop(layout, lane) + layout.bar / 2 + size * 0.34)}
           >
             {text}
@@ -71,16 +70,17 @@ export function partsOf(
   scale: TimeScale,
   { left, right }: TimeLayout,
 ): readonly Part[] {
-  const [first, last] = scale.readable;
+  const [, last] = scale.readable;
   const parts: Part[] = [];
   for (const [i, { at: since, place }] of [...slice(spans)].entries()) {
     const until = at(spans, i + 1)?.at ?? Number.POSITIVE_INFINITY;
     // A locked lane has its word from the story.
-    if (until < first || since > last || isDown(place) || place.role === 'locked') continue;
+    if (since > last || isDown(place) || place.role === 'locked') continue;
     const [from, to] = [
       Math.max(left, positionOf(scale, since)),
       Math.min(right, positionOf(scale, Math.min(until, last))),
     ];
+    if (to <= left) continue;
     const text = sayingOf(place);
     const before = parts.at(-1);
     const { role } = place;

@@ -4,7 +4,7 @@ import { playerOf } from '../../../state/player/player-fixture';
 import { toldRun } from '../../../state/player/story/told-run';
 import { measure } from '../../layout/measures';
 import { laneOf, leadsWith, votesFor } from './lane-fixture';
-import { barsOf, cutLines } from './lanes';
+import { barsOf, cutLines, outlinePaths } from './lanes';
 import { timeLayout } from './time-layout';
 import { timeScale } from './time-scale';
 
@@ -24,6 +24,15 @@ describe('the lanes', () => {
     const lane = laneOf([0, votesFor('S3', true)], [end / 3, leadsWith()], [end / 2, { life: 'down' }]);
     const fills = barsOf(lane, 0, scale, layout.right).map(({ fill }) => fill);
     expect(fills).toEqual(['var(--vote-mid)', 'var(--e1)', null]);
+  });
+
+  it('have a dashed outline without a leader, a whole one in an epoch, and none without an epoch', () => {
+    const { layout, scale } = drawn('');
+    const outlinesOf = (place) => outlinePaths(barsOf(laneOf([0, place]), 0, scale, layout.right), layout);
+    expect(outlinesOf(votesFor('S3', true))).toMatchObject([{ colour: 'var(--vote-line)', isDashed: true }]);
+    expect(outlinesOf({ role: 'follows', era: 2 })).toMatchObject([{ colour: 'var(--e2-line)', isDashed: false }]);
+    expect(outlinesOf({ role: 'joining' })).toEqual([]);
+    expect(outlinesOf({ life: 'paused' })).toMatchObject([{ colour: 'var(--ink-3)' }]);
   });
 
   it('have a line between them while their processes cannot reach each other', () => {

@@ -2,7 +2,7 @@ import type { Instant } from '../../../engine/kernel/ids';
 import { oncePer } from '../../../engine/kernel/once-per';
 import { at, slice } from '../../../engine/kernel/vector';
 import type { Lane, Telling } from '../../../engine/story/telling';
-import { type Look, lookOf } from './looks';
+import { type Look, lookOf, type Outline } from './looks';
 import { laneTop, type TimeLayout } from './time-layout';
 import { positionOf, type TimeScale } from './time-scale';
 
@@ -46,14 +46,32 @@ const gap = 1.4;
 /** One path for all bars of a colour, because thousands of elements would make the page slow. */
 export function barPaths(bars: readonly Bar[], layout: TimeLayout): ReadonlyMap<string, string> {
   const paths = new Map<string, string>();
-  for (const { fill, isPaused, lane, from, to } of bars) {
-    if (fill === null || to - from <= gap) continue;
-    const key = isPaused ? `paused ${fill}` : fill;
-    const height = isPaused ? layout.bar / 3 : layout.bar;
-    const y = laneTop(layout, lane) + (layout.bar - height) / 2;
-    paths.set(key, (paths.get(key) ?? '') + roundedBar(from + gap / 2, y, to - from - gap, height));
-  }
+  for (const bar of bars)
+    if (bar.fill !== null && bar.to - bar.from > gap)
+      paths.set(bar.fill, (paths.get(bar.fill) ?? '') + shapeOf(bar, layout, 0));
   return paths;
+}
+
+/** The outlines of narrower bars would only be a smear. */
+const narrowestOutlined = 5;
+
+/** One path for all outlines of a colour. Only the visible parts, because in a long run a browser draws dashes very slowly. */
+export function outlinePaths(bars: readonly Bar[], layout: TimeLayout): readonly (Outline & { readonly d: string })[] {
+  const paths = new Map<string, Outline & { readonly d: string }>();
+  for (const bar of bars) {
+    const { outline } = bar;
+    const [from, to] = [Math.max(bar.from, layout.left), Math.min(bar.to, layout.right)];
+    if (outline === null || to - from < narrowestOutlined) continue;
+    const d = (paths.get(outline.colour)?.d ?? '') + shapeOf({ ...bar, from, to }, layout, 0.5);
+    paths.set(outline.colour, { ...outline, d });
+  }
+  return [...paths.values()];
+}
+
+function shapeOf({ isPaused, lane, from, to }: Bar, layout: TimeLayout, inset: number): string {
+  const height = (isPaused ? layout.bar / 3 : layout.bar) - 2 * inset;
+  const y = laneTop(layout, lane) + (layout.bar - height) / 2;
+  return roundedBar(from + gap / 2 + inset, y, to - from - gap - 2 * inset, height);
 }
 
 export function roundedBar(x: number, y: number, width: number, height: number): string {

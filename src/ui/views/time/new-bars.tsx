@@ -2,9 +2,8 @@ import type { JSX } from 'react';
 import type { ToldRun } from '../../../state/player/story/told-run';
 import { usePlayer } from '../../../state/player/use-player';
 import { useScene } from '../../layout/use-story';
-import { barsOf, roundedBar } from './lanes';
-import type { LanesProps } from './past-time';
-import { laneTop } from './time-layout';
+import { barsOf } from './lanes';
+import { Bars, type LanesProps } from './past-time';
 import { positionOf } from './time-scale';
 
 /** A run with an alarm leaves this much free at the end of its lanes. */
@@ -30,9 +29,7 @@ export function NewBars({ telling, scale, layout }: LanesProps): JSX.Element | n
   if (bars.every(({ from }) => from < x)) return null;
   return (
     <g>
-      {bars.map(({ lane, fill }) => (
-        <path key={lane} fill={fill ?? 'none'} d={roundedBar(x, laneTop(layout, lane), newBarLength, layout.bar)} />
-      ))}
+      <Bars bars={bars.map((bar) => ({ ...bar, from: x, to: x + newBarLength }))} layout={layout} />
     </g>
   );
 }

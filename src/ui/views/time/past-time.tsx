@@ -5,7 +5,7 @@ import type { Flight, Telling } from '../../../engine/story/telling';
 import { textWidth } from '../../../engine/text/text-width';
 import { eraColour, eraName } from '../../stage/era-colour';
 import { arrowPaths, arrowsOn, headOf, lineOf } from './arrows';
-import { type Bar, barPaths, barsOf, cutLines, roundedBar, short } from './lanes';
+import { type Bar, barPaths, barsOf, cutLines, outlinePaths, roundedBar, short } from './lanes';
 import { placeLocks } from './locks';
 import type { PlacedMark } from './marks';
 import { laneTop, type TimeLayout } from './time-layout';
@@ -57,13 +57,14 @@ export function Lanes(props: LanesProps): JSX.Element {
   const { telling, scale, layout } = props;
   const { bar } = layout;
   const bars = barsIn(telling, scale, layout);
+  const [dark, pale] = [bars.filter(({ isDark }) => isDark), bars.filter(({ isDark }) => !isDark)];
+  const breaks = breaksOf(scale, bar);
   return (
     <>
-      {[...barPaths(bars, layout)].map(([key, d]) => (
-        <path key={key} d={d} fill={key.replace('paused ', '')} />
-      ))}
+      <Bars bars={bars} layout={layout} />
       <Deaths bars={bars} layout={layout} />
-      <path className="time-squeezed" strokeWidth={bar * 0.12} d={slashes(bars, breaksOf(scale, bar), layout)} />
+      <path className="time-squeezed" strokeWidth={bar * 0.12} d={slashes(dark, breaks, layout)} />
+      <path className="time-squeezed is-on-pale" d={slashes(pale, breaks, layout)} />
       <Arrows {...props} />
       <Writes {...props} />
       {cutLines(telling, scale, layout).map(({ below, from, to }) => {
@@ -73,6 +74,21 @@ export function Lanes(props: LanesProps): JSX.Element {
     </>
   );
 }
+
+interface BarsProps extends Pick<LanesProps, 'layout'> {
+  readonly bars: readonly Bar[];
+}
+
+export const Bars = ({ bars, layout }: BarsProps): JSX.Element => (
+  <>
+    {[...barPaths(bars, layout)].map(([fill, d]) => (
+      <path key={fill} d={d} fill={fill} />
+    ))}
+    {outlinePaths(bars, layout).map(({ colour, isDashed, d }) => (
+      <path key={colour} d={d} fill="none" stroke={colour} strokeDasharray={isDashed ? '3 3' : undefined} />
+    ))}
+  </>
+);
 
 const barsIn = ({ lanes }: Telling, scale: TimeScale, layout: TimeLayout): readonly Bar[] =>
   lanes.flatMap((lane, i) => barsOf(lane, i, scale, layout.right));
@@ -87,14 +103,14 @@ export const HatchPatterns = (): JSX.Element => (
         {...{ width: 7, height: 7, patternUnits: 'userSpaceOnUse', patternTransform: 'rotate(40)' }}
       >
         <rect width="7" height="7" fill="var(--paper)" />
-        <rect width="2" height="7" fill={eraColour(era, '-mid')} />
+        <rect width="1.2" height="7" fill={eraColour(era, '-line')} />
       </pattern>
     ))}
   </defs>
 );
 
 /** A red cross where a process died, and dots while it is down. */
-export function Deaths({ bars, layout }: { readonly bars: readonly Bar[]; readonly layout: TimeLayout }): JSX.Element {
+export function Deaths({ bars, layout }: BarsProps): JSX.Element {
   const size = layout.bar * 0.33;
   let [crosses, dots] = ['', ''];
   for (const [i, { fill, lane, from, to }] of bars.entries()) {
@@ -118,7 +134,7 @@ export function Deaths({ bars, layout }: { readonly bars: readonly Bar[]; readon
 }
 
 /** Where squeezed time has a sign. Signs that would touch are left out. */
-function breaksOf(scale: TimeScale, bar: number): readonly number[] {
+export function breaksOf(scale: TimeScale, bar: number): readonly number[] {
   const found: number[] = [];
   for (const { from, to } of scale.reading.squeezed) {
     const x = (positionOf(scale, from) + positionOf(scale, to)) / 2;

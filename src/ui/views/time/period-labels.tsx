@@ -42,9 +42,11 @@ export function PeriodLabels({ periods, scale, layout }: PeriodLabelsProps): JSX
   if (present === undefined) return null;
   return (
     <g ref={group} aria-hidden={isAsking || undefined} className="time-periods" fontSize={layout.type.period}>
-      {pastLabels(periods, now, places).map((label) => (
-        <Label key={label.x} label={label} layout={layout} />
-      ))}
+      {pastLabels(periods, now, places)
+        .toSorted((a, b) => a.x - b.x)
+        .map((label) => (
+          <Label key={label.x} label={label} layout={layout} />
+        ))}
       <Label className="time-present" label={presentLabel(present, now, places)} layout={layout} />
     </g>
   );

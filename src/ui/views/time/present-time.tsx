@@ -13,6 +13,7 @@ import { roundedBar, short } from './lanes';
 import { MarkSign } from './mark-sign';
 import { NewBars } from './new-bars';
 import { type LanesProps, Locks } from './past-time';
+import { SpokenLanes } from './spoken-lanes';
 import { laneTop } from './time-layout';
 import { positionOf } from './time-scale';
 import { TimeSlider } from './time-slider';
@@ -79,6 +80,7 @@ export function PresentTime({ hold, chapters, hint, children, ...lanes }: Presen
         )}
       </g>
       {children}
+      <SpokenLanes {...lanes} />
       <TimeSlider scale={scale} layout={layout} hold={hold} />
     </svg>
   );

@@ -1,6 +1,7 @@
 import { type Era, eraColours, isToken, type Place, type Story } from '../../../../engine/contract/story';
 import type { ProtocolTypes } from '../../../../engine/kernel/protocol';
 import type { World } from '../../../../engine/kernel/world';
+import { laneLabel } from '../../../shared/lane-label';
 
 /**
  * Gives each proposer colours of its own, so that the ballots of two proposers never look alike. Each new attempt takes the next of
@@ -33,7 +34,9 @@ export function withBallotColours<P extends ProtocolTypes>(
       if (known !== undefined) return known;
       const coloured = colouredIn(world);
       const stance = plain.stance.map((part) => (isToken(part) ? coloured(part) : part));
-      const place = coloured({ ...plain, stance, cells: plain.cells.map(coloured) });
+      // After this, its era is no longer the number of its ballot.
+      const label = typeof plain.era === 'number' && plain.era > 0 && { onLane: laneLabel('paxos', plain.era) };
+      const place = coloured({ ...label, ...plain, stance, cells: plain.cells.map(coloured) });
       places.set(plain, place);
       return place;
     },

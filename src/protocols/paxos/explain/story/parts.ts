@@ -9,6 +9,7 @@ import { isRunning, nameIn, processOf, type Reached, type World } from '../../..
 import { actClaims } from '../../../shared/act-claims';
 import { isFirstStart } from '../../../shared/is-first-start';
 import { unusual } from '../../../shared/key-sentences';
+import { laneLabel } from '../../../shared/lane-label';
 import { about, alarm, claim, news } from '../../../shared/story';
 import { sendersTo } from '../../../shared/upcoming';
 import { wipedBefore } from '../../../shared/wiped-before';
@@ -48,7 +49,7 @@ export const keptPromise = (ballot: number): Sentence =>
 /** A lane shows the ballot of its process, with the value if it has one in this ballot. */
 export function laneOf(ballot: number, proposal: Proposal | null): Pick<Place, 'onLane'> {
   const text = proposal !== null && proposal.ballot >= ballot ? textOf(proposal) : String(ballot);
-  return text === '0' ? {} : { onLane: { id: 'story.plain', values: { text } } };
+  return text === '0' ? {} : { onLane: laneLabel('paxos', text) };
 }
 
 /** A claim about a milestone of a process, with its reason. */

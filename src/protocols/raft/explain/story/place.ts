@@ -1,6 +1,7 @@
 import { type Cell, lifeOf, type Place } from '../../../../engine/contract/story';
 import type { Sentence } from '../../../../engine/kernel/sentence';
 import { nameIn, type World } from '../../../../engine/kernel/world';
+import { laneLabel } from '../../../shared/lane-label';
 import { placeCache, plainPlace } from '../../../shared/story';
 import { writeIn } from '../../model/commands';
 import { agreeAt, entryAt, type Log, lastIndex, lastPosition, newestMembership, termAt } from '../../model/log';
@@ -117,10 +118,16 @@ function standing(server: Server, world: World<Raft>, overview: Overview): Parti
   const { role, leader } = context;
   const data = counterOn(server, world);
   const counter = data === 'none' ? [] : [{ id: 'story.plain', values: { text: data } }];
+  const onLane = laneLabel('raft', term);
   if (role.type === 'leader')
     return overview.stale.includes(server.id)
-      ? { role: 'stale', era: term, called: say('called.stale'), stance: [say('stance.stale')] }
-      : { role: 'leads', era: term, stance: [say('stance.leads'), ...counter], onLane: say('lane.leads', { term }) };
+      ? { role: 'stale', era: term, called: say('called.stale'), stance: [say('stance.stale')], onLane }
+      : {
+          role: 'leads',
+          era: term,
+          stance: [say('stance.leads'), ...counter],
+          onLane: { ...onLane, ...say('lane.leads', { ...onLane.values, term }) },
+        };
   if (role.type === 'candidate') {
     const votes = Object.values(role.votes).filter((granted) => granted).length;
     const stance = stateOf(server) === 'preCandidate' ? 'asksFirst' : 'asks';
@@ -132,7 +139,7 @@ function standing(server: Server, world: World<Raft>, overview: Overview): Parti
     leader === null
       ? say('stance.waits')
       : say(data === 'none' ? 'stance.follows' : 'followsWith', { leader: nameIn(world, leader), data });
-  return { role: 'follows', era: term, stance: [stance] };
+  return { role: 'follows', era: term, stance: [stance], onLane };
 }
 
 /**

@@ -1,5 +1,6 @@
-import { lifeOf, type Place } from '../../../../engine/contract/story';
+import { isToken, lifeOf, type Place } from '../../../../engine/contract/story';
 import { oncePer } from '../../../../engine/kernel/once-per';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { isRunning, nameIn, type Process, type World } from '../../../../engine/kernel/world';
 import { placeCache, plainPlace } from '../../../shared/story';
 import { place as ensemblePlace } from '../../../zookeeper/explain/story/place';
@@ -60,7 +61,8 @@ function standing(process: Process<Service>, world: World<Service>, isOver: bool
       ? callbacksOf(client)
       : [say(`stance.shows.${shows.key}`, { ...shows })];
   const role = !program?.holds ? 'plain' : isOver ? 'stale' : 'holds';
-  return { role, called, stance, era: isConnected(client) ? 'none' : 'vacant' };
+  const onLane = stance.find((part): part is Sentence => !isToken(part)) ?? (isConnected(client) ? null : called);
+  return { role, called, stance, era: isConnected(client) ? 'none' : 'vacant', ...(onLane && { onLane }) };
 }
 
 /** The queue of the EventThread. Its first event is the one whose watcher runs. */

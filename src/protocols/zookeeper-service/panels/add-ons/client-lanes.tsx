@@ -3,10 +3,11 @@ import { type JSX, useMemo } from 'react';
 import { isToken, type Place } from '../../../../engine/contract/story';
 import { useWords } from '../../../../engine/i18n/use-words';
 import type { Trace } from '../../../../engine/kernel/trace';
+import { emptyVector } from '../../../../engine/kernel/vector';
 import { currentTrace } from '../../../../engine/runs/selectors';
 import { textWidth } from '../../../../engine/text/text-width';
 import { usePlayer } from '../../../../state/player/use-player';
-import { partsOf } from '../../../../ui/views/time/lane-words';
+import { LaneWords, partsOf } from '../../../../ui/views/time/lane-words';
 import { roundedBar, short } from '../../../../ui/views/time/lanes';
 import type { LanesProps } from '../../../../ui/views/time/past-time';
 import { laneTop } from '../../../../ui/views/time/time-layout';
@@ -21,10 +22,15 @@ export function ClientLanes(props: LanesProps): JSX.Element {
   const t = useWords();
   const { layout } = props;
   const labelSize = layout.type.duration;
+  const isClient = (i: number): boolean => trace.setup.processes[i]?.kind === 'client';
+  const serverLanes = props.telling.lanes.map(
+    (lane, i): Lane => (isClient(i) ? { ...lane, spans: emptyVector() } : lane),
+  );
   return (
     <>
+      <LaneWords {...props} telling={{ ...props.telling, lanes: serverLanes }} />
       {props.telling.lanes.map((lane, i) =>
-        trace.setup.processes[i]?.kind === 'client' ? (
+        isClient(i) ? (
           <g key={lane.id}>
             <path className="service-teeth" d={teeth(countdowns.get(lane.id) ?? [], i, props)} />
             {laneTop(layout, i) - laneTop(layout, i - 1) - layout.bar > 1.2 * labelSize && (

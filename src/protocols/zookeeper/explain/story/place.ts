@@ -1,6 +1,7 @@
 import { type Cell, lifeOf, type Place } from '../../../../engine/contract/story';
 import { at, last, type Vector } from '../../../../engine/kernel/vector';
 import { isRunning, nameIn, processOf, type World } from '../../../../engine/kernel/world';
+import { laneLabel } from '../../../shared/lane-label';
 import { placeCache, plainPlace } from '../../../shared/story';
 import { savedPart } from '../../model/data/log-files';
 import type { Transaction } from '../../model/messages';
@@ -76,7 +77,7 @@ function standing(
   server: Server,
   context: ServerContext,
   world: World<ZooKeeper>,
-): Pick<Place, 'role' | 'era' | 'stance'> & Partial<Pick<Place, 'called'>> {
+): Pick<Place, 'role' | 'era' | 'stance'> & Partial<Pick<Place, 'called' | 'onLane'>> {
   const { role, election } = context;
   const overview = overviewOf(world);
   if (isLeaving(server)) {
@@ -96,10 +97,11 @@ function standing(
   }
   if (role.type === 'leader') {
     if (!role.serves) return { role: 'looking', era: 'vacant', stance: [say('stance.elected')] };
+    const onLane = laneLabel('zookeeper', role.epoch);
     // A narrow card has room only for the short word.
     return isStale(overview, server)
-      ? { role: 'stale', era: role.epoch, called: say('called.stale'), stance: [say('stance.stale')] }
-      : { role: 'leads', era: role.epoch, stance: [say('stance.leads')] };
+      ? { role: 'stale', era: role.epoch, called: say('called.stale'), stance: [say('stance.stale')], onLane }
+      : { role: 'leads', era: role.epoch, stance: [say('stance.leads')], onLane };
   }
   const called = say(context.isObserver ? 'called.observer' : 'called.follower');
   const leader = nameIn(world, role.leader);
@@ -111,6 +113,7 @@ function standing(
   return {
     ...{ role: kind, era: role.epoch, called },
     stance: [say(`stance.${kind}`, { leader })],
+    onLane: laneLabel('zookeeper', role.epoch),
   };
 }
 
