@@ -4,7 +4,7 @@ import type { LegibleScreen } from './legible-screen';
 import { studyScreens } from './legible-study';
 import { expect, type Page, test } from './test';
 import { reachableSizes, type Sizes, zoomFaults } from './text-sizes';
-import { spacingFaults } from './word-faults';
+import { spacingFaults, wordFaults } from './word-faults';
 
 const screens: readonly LegibleScreen[] = [...playScreens, ...studyScreens];
 
@@ -28,6 +28,14 @@ test('with wide text spacing, no word covers another or is cut off', async ({ pa
   await page.keyboard.press('Space');
   await page.getByTestId('notice').waitFor();
   expect(await spacingFaults(page, '.run-frame')).toEqual([]);
+});
+
+test('on a phone, a long summary makes room for the link to its lesson, which loads later', async ({ page }) => {
+  await page.setViewportSize({ width: 750, height: 340 });
+  await openScenario(page, 'raft-split-brain');
+  await toEnd(page);
+  await page.getByTestId('next-in-lesson').waitFor();
+  expect(await wordFaults(page, '.story-talk')).toEqual([]);
 });
 
 async function unfoldedSizes(page: Page, { part, folds = [] }: LegibleScreen): Promise<Sizes> {

@@ -45,7 +45,8 @@ export function RunEnd({ summary, children }: PropsWithChildren<{ readonly summa
     shrink();
     void document.fonts.ready.then(shrink);
     const observer = new MutationObserver(shrink);
-    observer.observe(room, { childList: true, characterData: true, subtree: true });
+    // On a phone it shares its room with the links, and the one to the lesson loads later.
+    observer.observe(room.parentElement ?? room, { childList: true, characterData: true, subtree: true });
     return () => observer.disconnect();
   }, [width, kind, sky.top]);
   useWholeLines(box);
