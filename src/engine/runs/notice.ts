@@ -4,10 +4,7 @@ import type { Sentence } from '../kernel/sentence';
 /** A message for the user, such as an error or the result of a command. */
 export interface Notice {
   readonly kind: 'info' | 'error';
-  /**
-   * A command has succeeded, an act has left out the rest of the scenario, or branches were deleted.
-   * A confirmation only repeats what the page shows, so it alone may disappear after a time (WCAG 2.2.1).
-   */
+  /** A command has succeeded, an act has left out the rest of the scenario, branches were deleted, or it repeats what the page shows. */
   readonly about?: 'command' | 'leftScenario' | 'deletion' | 'confirmation';
   readonly id: string;
   readonly values: Facts;

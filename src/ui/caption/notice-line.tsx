@@ -27,7 +27,7 @@ export function NoticeLine(): JSX.Element {
   const scenario = shown !== null && 'values' in shown ? shown.values.scenario : undefined;
   const isError = shown !== null && !('kind' in shown && shown.kind === 'info');
   useEffect(() => {
-    if (shown === null || !('about' in shown) || shown.about !== 'confirmation') return;
+    if (!isConfirmation(shown)) return;
     const timer = setTimeout(() => player.getState().dismissNotice(), readingMs);
     return () => clearTimeout(timer);
   }, [player, shown]);
@@ -80,6 +80,10 @@ function Expectation({ id, values, expected }: Sentence & { readonly expected: S
   const t = useWords();
   return <>{t(id, { ...values, expected: t(expected) })}</>;
 }
+
+/** It repeats what an act has visibly done. Other notices say something new, and must not limit the time to read them (WCAG 2.2.1). */
+const isConfirmation = (shown: Shown | null): boolean =>
+  shown !== null && 'about' in shown && (shown.about === 'confirmation' || shown.about === 'leftScenario');
 
 /** A confirmation covers a part of the page only until it has been read. */
 const readingMs = 6000;

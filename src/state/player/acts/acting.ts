@@ -145,7 +145,8 @@ const left: Notice = { kind: 'info', about: 'leftScenario', id: 'commands.left',
 
 /** What an act does to the future, if the user might not expect it. */
 function sideEffect(state: PlayerState, branch: number): Notice | null {
-  if (pendingPoint(state) !== null) return { kind: 'info', id: 'commands.pointCancelled', values: {} };
+  if (pendingPoint(state) !== null)
+    return { kind: 'info', about: 'confirmation', id: 'commands.pointCancelled', values: {} };
   return leavesOut(state, branch) ? left : null;
 }
 

@@ -49,7 +49,7 @@ export function showPoint({ get, set }: Store, reached: ReachedPoint, isChosen =
     // The verbs of a selected process would hold the clock.
     selection: null,
     problem: null,
-    notice: goesBack ? { kind: 'info', id: 'commands.replayed', values: {} } : null,
+    notice: goesBack ? { kind: 'info', about: 'confirmation', id: 'commands.replayed', values: {} } : null,
   };
   set({ ...changes, partlyTold: beginTelling({ ...state, ...changes }) });
   get().play();
