@@ -7,6 +7,9 @@ export const ScreenTitle = (props: ComponentProps<'h1'>): JSX.Element => (
 
 export function takeLostFocus(title: HTMLElement | null): void {
   // A page that has just loaded begins at its top.
-  if (document.activeElement === document.body && navigator.userActivation?.hasBeenActive !== false)
-    title?.focus({ preventScroll: true });
+  if (title === null || document.activeElement !== document.body || navigator.userActivation?.hasBeenActive === false)
+    return;
+  title.focus({ preventScroll: true });
+  // Orca reads on from the caret, which would stay where the control was.
+  getSelection()?.collapse(title, title.childNodes.length);
 }
