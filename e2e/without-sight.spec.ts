@@ -167,6 +167,7 @@ test('a student answers each kind of task, and hands the homework in', async ({ 
     if (name === 'who-leads') {
       const leaderLane = page.getByRole('img', { name: /^Lane of S\d\..* ms, leads, epoch \d/ });
       await expect(leaderLane).toBeVisible();
+      expect(await misplaced(page.locator('.study-past').locator('button, rect[role=img]'))).toEqual([]);
       await page.keyboard.press('Home');
       await expect.poll(heard).toContain('Before the question');
       await expect(leaderLane).toHaveCount(0);
@@ -201,4 +202,7 @@ test('a student answers each kind of task, and hands the homework in', async ({ 
   await tabTo(page.getByRole('textbox', { name: 'Ann' }));
   await expect(page.getByRole('img', { name: 'No answer' })).toHaveCount(0);
   await expect(page.getByRole('listitem').last().getByRole('img')).toHaveText('✓');
+  await activate(button(page, 'Another student'));
+  await expect(page.getByRole('heading', { name: 'Week 3' })).toBeFocused();
+  expect(await page.evaluate(() => getSelection().anchorNode === document.activeElement)).toBe(true);
 });

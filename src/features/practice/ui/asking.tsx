@@ -111,10 +111,10 @@ function Question({ entry, prompt, reason, how, answer, isHomework = false }: As
       {isPhone || prompt.figure ? null : (
         <div className="study-past" style={pastStyle}>
           <MeasuresContext value={{ ...measures, width: measures.width * pastShare }}>
+            <PlayButtons />
             <IsAsking value>
               <StoryTime />
             </IsAsking>
-            <PlayButtons />
           </MeasuresContext>
         </div>
       )}

@@ -17,9 +17,10 @@ export function GoalTime(): JSX.Element {
   const layout = useLayoutOf({ box: { width }, kind: 'phone', parts: { view: { name: 'time' } } });
   return (
     <div className="study-time">
-      {room === null && <StoryTime />}
       <PlayButtons />
-      {room !== null && (
+      {room === null ? (
+        <StoryTime />
+      ) : (
         <Frame layout={layout} isInFlow>
           <StoryTime />
         </Frame>
