@@ -21,13 +21,13 @@ describe('the description of a lane', () => {
 
   it('has the states in their order, with their times', () => {
     expect(spoken(lane, 11e6)).toBe(
-      'Lane of S1. States: At 0 ms, no leader yet. At 2 ms, leads, term 1. At 10001.5 ms, dead.',
+      'Lane of S1. States: At 0 ms, seeks a leader or majority. At 2 ms, leads, term 1. At 10001.5 ms, dead.',
     );
     expect(spoken(lane, 11e6, { language: 'zh-CN' })).toContain('2 ms，担任 Leader，任期 1。');
   });
 
   it('has no state that begins now or later', () => {
-    expect(spoken(lane, 2000)).toBe('Lane of S1. States: At 0 ms, no leader yet.');
+    expect(spoken(lane, 2000)).toBe('Lane of S1. States: At 0 ms, seeks a leader or majority.');
   });
 
   it('leaves out what only the card shows, and states that took no time', () => {

@@ -29,7 +29,7 @@ describe('the time line', () => {
     expect(markupNow().match(/<text[^>]*>2<\/text>/g)).toHaveLength(2);
     expect(markupNow()).toMatch(/role="img" aria-label="Lane of S3\.[^"]* leads, epoch 1\. At [\d.]+ ms, dead\./);
     player.getState().stopAt(instant(50_000));
-    expect(markupNow()).toMatch(/"Lane of S3\.[^"]* no leader yet\./);
+    expect(markupNow()).toMatch(/"Lane of S3\.[^"]* seeks a leader or majority\./);
     expect(markupNow()).not.toMatch(/"Lane of[^"]*(epoch|dead)/);
   });
 });
