@@ -181,7 +181,7 @@ export interface Term extends Sentence {
 /** The sentence that remains when a run rests and somebody is stuck. */
 export interface Waiting {
   readonly who: readonly ProcessId[];
-  readonly claim: Claim;
+  readonly claim: Claim<'waiting'>;
   /** The same in one line, for a step that has a claim of its own. */
   readonly reason: StorySentence;
   /** The kinds of claims that say who is stuck, but not for whom. They get the reason before the run rests. */

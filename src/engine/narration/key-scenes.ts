@@ -1,3 +1,4 @@
+import { hasKind } from '../contract/claim-kinds';
 import type { KeySentence, KeySentences } from '../contract/key-sentences';
 import type { Claim, Story, StorySentence } from '../contract/story';
 import { assert } from '../kernel/assert';
@@ -7,7 +8,6 @@ import type { StepIndex } from '../kernel/ids';
 import type { ProtocolTypes } from '../kernel/protocol';
 import type { Setup } from '../kernel/world';
 import type { Scene } from '../story/telling';
-import { timeoutKind } from '../story/timeout-claims';
 
 /** What the page says while a run plays, up to the next key scene. Its claim has one line, unless it must stay whole. */
 export interface KeyScene extends Scene {
@@ -48,7 +48,7 @@ export function keyScenes(scenes: Iterable<Scene>, table: KeySentences): readonl
       isOutcome: covering?.isOutcome === true,
       isBrief: row?.isBrief === true && claim.tone === 'plain',
       // It can stand for any number of failed rounds.
-      ...(claim.kind === timeoutKind && { isRushed: true }),
+      ...(hasKind(claim, 'timeout') && { isRushed: true }),
     });
   }
   return keys;

@@ -1,3 +1,4 @@
+import type { SharedClaimKind } from '../contract/claim-kinds';
 import type { Subject } from '../contract/describe';
 import type { Claim } from '../contract/story';
 import type { LanguageTag } from '../i18n/languages';
@@ -73,7 +74,7 @@ export const onPaper = <T extends WithText>(notes: readonly T[]): readonly T[] =
   notes.filter((note) => !isInvitation(note));
 
 /** The kind of a claim that a note has replaced. */
-const noteKind = 'note';
+const noteKind: SharedClaimKind = 'note';
 export const isNote = ({ kind }: Pick<Claim, 'kind'>): boolean => kind === noteKind;
 
 /** Whether a scene is a note that asks the user to act. */

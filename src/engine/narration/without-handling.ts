@@ -1,9 +1,9 @@
+import { hasKind } from '../contract/claim-kinds';
 import { toArray, vectorOf } from '../kernel/vector';
-import { choiceKind } from '../story/choice-claim';
 import type { Scene, Telling } from '../story/telling';
 
 /** Whether a sentence tells how the user steers a run by hand, and not what a process does. */
-const tellsHandling = ({ claim: { kind } }: Scene): boolean => kind === choiceKind || kind === 'act.byHand';
+const tellsHandling = ({ claim }: Scene): boolean => hasKind(claim, 'choice', 'act.byHand');
 
 /** The telling for a reader who has not made the choices up to this step. */
 export function withoutHandling(telling: Telling, lastStep = Number.POSITIVE_INFINITY): Telling {

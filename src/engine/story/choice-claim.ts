@@ -1,3 +1,4 @@
+import type { SharedClaimKind } from '../contract/claim-kinds';
 import type { Claim, Past, Story } from '../contract/story';
 import { isByHand } from '../kernel/by-hand';
 import type { ProcessId } from '../kernel/ids';
@@ -7,7 +8,7 @@ import type { Sentence } from '../kernel/sentence';
 import { last } from '../kernel/vector';
 import { nameIn } from '../kernel/world';
 
-export const choiceKind = 'choice';
+export const choiceKind: SharedClaimKind = 'choice';
 
 /** What the user has just chosen in a run by hand, or null. A protocol would tell the same act as a fault of the network or of a clock. */
 export function choiceClaim<P extends ProtocolTypes>(

@@ -1,3 +1,4 @@
+import type { SharedClaimKind } from '../contract/claim-kinds';
 import type { Delay } from '../contract/round-trips';
 import type { Claim, Past, Story } from '../contract/story';
 import type { ProtocolTypes } from '../kernel/protocol';
@@ -6,8 +7,6 @@ import { last } from '../kernel/vector';
 import { nameIn, processOf } from '../kernel/world';
 import { rangeText } from '../text/range-text';
 import { type ExplainedTimeout, mostRounds } from './failed-rounds';
-
-export const timeoutKind = 'timeout';
 
 /** The claim that stands for the failed rounds since it was said, or null while the story tells each round. */
 export type Fold = Claim | null;
@@ -51,10 +50,14 @@ export function withTimeoutCause<P extends ProtocolTypes>(
 const startsFold = ({ round, what, evidence: { cause } }: ExplainedTimeout): boolean =>
   round >= mostRounds || (what !== 'heartbeat' && !['lost', 'stalled', 'missed', 'taken'].includes(cause));
 
-function roundsClaim<P extends ProtocolTypes>(timeout: ExplainedTimeout, past: Past<P>, story: Story<P>): Claim {
+function roundsClaim<P extends ProtocolTypes>(
+  timeout: ExplainedTimeout,
+  past: Past<P>,
+  story: Story<P>,
+): Claim<SharedClaimKind> {
   const { round, process, evidence } = timeout;
   return {
-    kind: timeoutKind,
+    kind: 'timeout',
     actor: null,
     says:
       round < mostRounds

@@ -1,3 +1,4 @@
+import type { ActKind } from '../../engine/contract/claim-kinds';
 import { isHoldBack } from '../../engine/contract/crash-point';
 import { faultOf } from '../../engine/contract/fault';
 import type { Claim, Past } from '../../engine/contract/story';
@@ -14,8 +15,6 @@ import { unusual } from './key-sentences';
 import { linksAtOnce, namesOf } from './links-at-once';
 import { about, claim, general, news } from './story';
 import { timingAtOnce } from './timing-claim';
-
-export type ActKind = `act.${Act<ProtocolTypes>['type'] | 'alreadyDown'}`;
 
 const chapters: Readonly<Record<string, string>> = {
   ...{

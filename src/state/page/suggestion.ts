@@ -1,3 +1,4 @@
+import { hasKind } from '../../engine/contract/claim-kinds';
 import { type Claim, isWhatIf, type WhatIf } from '../../engine/contract/story';
 import { oncePer } from '../../engine/kernel/once-per';
 import { last } from '../../engine/kernel/vector';
@@ -61,7 +62,7 @@ function needsRepair(state: PlayerState): boolean {
   const next = claim?.next ?? offer?.(world);
   const commands = next && isWhatIf(next) ? next.commands : [];
   const isRepair = commands.length > 0 && commands.every((command) => /^(heal|start|resume)\b/.test(command));
-  return isRepair || claim?.kind === 'waiting';
+  return isRepair || hasKind(claim, 'waiting');
 }
 
 /** The button that does the same as a question. Requests are the same if only their values differ. */

@@ -1,3 +1,4 @@
+import { hasKind } from '../../contract/claim-kinds';
 import type { ElectionResult, Win } from '../../contract/elections';
 import { isShipped } from '../../kernel/code';
 import { at, last } from '../../kernel/vector';
@@ -18,7 +19,7 @@ export function electionResult(ending: Ending): Headline | null {
   const { elections } = story;
   if (elections === undefined || !isShipped(past.setup)) return null;
   const namesFate = elections.withFate?.includes(lastClaim.kind) === true;
-  if (!namesFate && lastClaim.kind !== 'waiting' && !elections.replaces.includes(lastClaim.kind)) return null;
+  if (!namesFate && !hasKind(lastClaim, 'waiting') && !elections.replaces.includes(lastClaim.kind)) return null;
   const win = winSince(ending, last(past.interventions)?.step ?? -1);
   if (win === null || win.process !== workingLeader(world, story)) return null;
   const result = results.get(win) ?? elections.result(past, win);
@@ -34,7 +35,7 @@ export function electionResult(ending: Ending): Headline | null {
     const claim = { ...lastClaim, because: result.because ?? lastClaim.because };
     return { claim, outage, includes: only && { request: only.id, rest: says } };
   }
-  if (result.because === null && outage === null && !old && lastClaim.kind === 'waiting') return null;
+  if (result.because === null && outage === null && !old && hasKind(lastClaim, 'waiting')) return null;
   // In a run with clients, it is news that a session has survived the election.
   const aside =
     lastClaim.actor !== null && processOf(world, lastClaim.actor)?.kind === 'client' ? lastClaim.says : null;

@@ -1,3 +1,4 @@
+import { hasKind, isActClaim, type SharedClaimKind } from '../../contract/claim-kinds';
 import type { ProtocolEntry } from '../../contract/entry';
 import { faultOf } from '../../contract/fault';
 import type { Receipt } from '../../contract/receipt';
@@ -67,7 +68,12 @@ const hasMetFailure = ({ askedAt }: Receipt, { interventions, setup }: AnyTrace)
   );
 
 /** The last claim with other words. It keeps its question and its chapter. */
-export const reworded = ({ lastClaim }: Ending, kind: string, says: Sentence, because: Sentence | null): Claim => ({
+export const reworded = (
+  { lastClaim }: Ending,
+  kind: SharedClaimKind,
+  says: Sentence,
+  because: Sentence | null,
+): Claim => ({
   ...lastClaim,
   kind,
   says,
@@ -77,8 +83,10 @@ export const reworded = ({ lastClaim }: Ending, kind: string, says: Sentence, be
 });
 
 /** Whether the last sentence tells only an act, or something that the protocol calls an aside. */
-export const endsOnDetail = ({ lastClaim: { kind }, entry }: Ending): boolean =>
-  kind.startsWith('act.') || kind === 'restored' || kind === 'resent' || entry.story.asides?.includes(kind) === true;
+export const endsOnDetail = ({ lastClaim, entry }: Ending): boolean =>
+  isActClaim(lastClaim) ||
+  hasKind(lastClaim, 'restored', 'resent') ||
+  entry.story.asides?.includes(lastClaim.kind) === true;
 
 export const say = (id: string, values: Facts = {}): Sentence => ({ id: `story.end.${id}`, values });
 

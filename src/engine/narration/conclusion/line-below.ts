@@ -1,3 +1,4 @@
+import { hasKind, type SharedClaimKind } from '../../contract/claim-kinds';
 import type { Receipt } from '../../contract/receipt';
 import type { Claim } from '../../contract/story';
 import { isOutsideAssumptions } from '../../kernel/assumptions';
@@ -50,9 +51,13 @@ export function withFateOnTop(headline: Headline, ending: Ending, request: Reque
   const result = includes?.request === request ? includes.rest : claim.says;
   const meaning = meaningOf(chosen, ending);
   // Below how the cluster stands, the line only repeats a detail.
-  const [reason] = claim.kind === 'standing' ? [] : reasonsOf(headline, ending);
+  const [reason] = hasKind(claim, 'standing') ? [] : reasonsOf(headline, ending);
   const line = isOpen(chosen) ? [also, meaning, result] : [also, waits, result, reason ?? meaning];
-  return withLine({ ...claim, kind: 'fate', says: fateSentence(chosen, words) }, headline, fitting(line, words));
+  return withLine(
+    { ...claim, kind: 'fate' satisfies SharedClaimKind, says: fateSentence(chosen, words) },
+    headline,
+    fitting(line, words),
+  );
 }
 
 /** An alarm and a timeout need the line for their cause. A run by hand has not ended. */

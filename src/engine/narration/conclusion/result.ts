@@ -1,3 +1,4 @@
+import { hasKind } from '../../contract/claim-kinds';
 import { isByHand } from '../../kernel/by-hand';
 import { isSameSentence, type Sentence } from '../../kernel/sentence';
 import { last } from '../../kernel/vector';
@@ -64,12 +65,12 @@ function standingAboveDetail(ending: Ending): Headline | null {
   const isOnClient = 'process' in act && processOf(past.head.world, act.process)?.kind === 'client';
   const isFault =
     act.type !== 'request' && (receipts.length > 0 || (!isOnClient && isFaultOrRepair(act, past.setup.timing)));
-  const isUnanswered = lastClaim.kind === 'act.request' && receipts.length > 0;
+  const isUnanswered = hasKind(lastClaim, 'act.request') && receipts.length > 0;
   const standing = wait !== null || isFault || isUnanswered ? standingOf(past, entry.story) : null;
   if (standing === null) return null;
   const reason = wait ? wait.claim.because : lastClaim.because;
   // A request has no full stop.
-  const both = fitting([lastClaim.says, lastClaim.kind === 'act.request' ? null : reason], words);
+  const both = fitting([lastClaim.says, hasKind(lastClaim, 'act.request') ? null : reason], words);
   const because: Sentence | null = both.length === 1 && wait && act.type !== 'request' ? reason : joined(both);
-  return { claim: reworded(ending, wait ? wait.claim.kind : 'standing', standing, because) };
+  return { claim: reworded(ending, wait ? 'waiting' : 'standing', standing, because) };
 }

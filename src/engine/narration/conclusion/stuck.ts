@@ -1,8 +1,8 @@
+import { hasKind } from '../../contract/claim-kinds';
 import type { Claim, Waiting } from '../../contract/story';
 import { isByHand } from '../../kernel/by-hand';
 import { last, toArray } from '../../kernel/vector';
 import { mostRounds } from '../../story/failed-rounds';
-import { timeoutKind } from '../../story/timeout-claims';
 import { type Ending, endsOnDetail, fitting, type Headline, joined, reworded, say } from './ending';
 import { resultOfRequest } from './result';
 
@@ -19,12 +19,14 @@ export function stuckProcess(ending: Ending): Headline | null {
   if (result !== null) return { ...result, waits: wait.reason };
   const isAnswer = last(past.interventions)?.act.type === 'request' && !endsOnDetail(ending);
   if (isAnswer || (tellsWait(lastClaim, wait) && !endsOnDetail(ending))) return { claim: lastClaim };
-  return { claim: reworded(ending, wait.claim.kind, wait.claim.says, wait.claim.because) };
+  return { claim: reworded(ending, 'waiting', wait.claim.says, wait.claim.because) };
 }
 
 /** Whether a claim says who is stuck. */
-export const tellsWait = ({ kind, goal }: Claim, wait: Waiting | null): boolean =>
-  kind === 'waiting' || goal === 'blocked' || (wait !== null && [...wait.explains, ...wait.keeps].includes(kind));
+export const tellsWait = (claim: Claim, wait: Waiting | null): boolean =>
+  hasKind(claim, 'waiting') ||
+  claim.goal === 'blocked' ||
+  (wait !== null && [...wait.explains, ...wait.keeps].includes(claim.kind));
 
 /** If messages pass only one way, nobody waits for anybody. The last step of an election would look like progress. */
 function futileElection(ending: Ending): Headline | null {
@@ -51,5 +53,5 @@ function deposedLeaders(ending: Ending): Headline | null {
   );
   if (wins.length < mostRounds || entry.dialect.isSettled(past)) return null;
   const says = { id: 'timeouts.soFar.leader', values: {} };
-  return { claim: reworded(ending, timeoutKind, says, null) };
+  return { claim: reworded(ending, 'timeout', says, null) };
 }

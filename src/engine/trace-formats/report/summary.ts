@@ -1,3 +1,4 @@
+import { hasKind } from '../../contract/claim-kinds';
 import { isHoldBack } from '../../contract/crash-point';
 import { isFault } from '../../contract/fault';
 import type { Claim } from '../../contract/story';
@@ -164,7 +165,7 @@ function tellsAct({ trace }: ReportedRun, { step, claim }: Scene, { act, ...done
   // After a violation, the sentence of an act can have the tone of an alarm too.
   if (claim.tone === 'broken' && toArray(trace.violations).some((each) => each.step === step)) return false;
   const isOwn = 'process' in act && claim.actor === act.process;
-  return claim.kind === `act.${act.type}` || claim.firstStep !== undefined || isOwn;
+  return hasKind(claim, `act.${act.type}`) || claim.firstStep !== undefined || isOwn;
 }
 
 /** It ends with the sentence that a pause would show, and so with a reason. */

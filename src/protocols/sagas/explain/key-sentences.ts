@@ -1,7 +1,7 @@
+import type { ActKind } from '../../../engine/contract/claim-kinds';
 import type { KeySentences } from '../../../engine/contract/key-sentences';
 import type { Claim, StorySentence } from '../../../engine/contract/story';
 import type { Setup } from '../../../engine/kernel/world';
-import type { ActKind } from '../../shared/act-claims';
 import { sharedKeySentences, twoLines } from '../../shared/key-sentences';
 import { type Milestone, type Pattern, type Shop, stock } from '../model/state';
 import { say } from './situation';

@@ -1,3 +1,4 @@
+import type { SharedClaimKind } from '../../../engine/contract/claim-kinds';
 import type { Claim, Past, Story } from '../../../engine/contract/story';
 import type { ProcessId } from '../../../engine/kernel/ids';
 import { inFlight } from '../../../engine/kernel/intervene';
@@ -43,7 +44,7 @@ export function resentClaims<P extends ProtocolTypes>(
       : general('story.resent', values);
     const because = isAnswer ? null : general('story.resent.because', {});
     const more = { actor: from, because, step: step.index, about: about(from, to) };
-    return [claim('resent', says, news, isAnswer ? more : { ...more, omitsReceivers: true })];
+    return [claim<SharedClaimKind>('resent', says, news, isAnswer ? more : { ...more, omitsReceivers: true })];
   }
   return [];
 }

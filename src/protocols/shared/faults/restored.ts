@@ -1,3 +1,4 @@
+import type { SharedClaimKind } from '../../../engine/contract/claim-kinds';
 import { type Claim, lifeOf, type Past } from '../../../engine/contract/story';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
 import { at, last, slice } from '../../../engine/kernel/vector';
@@ -23,7 +24,7 @@ export function withRestored<P extends ProtocolTypes>(past: Past<P>, claims: rea
   const usual = general('story.restored.because', { restarts: has('start') });
   const restored: Claim = {
     ...own,
-    kind: 'restored',
+    kind: 'restored' satisfies SharedClaimKind,
     actor: null,
     firstStep: first.step,
     says: general('story.restored', values),

@@ -1,4 +1,5 @@
 import { createContext, type JSX, use, useEffect, useMemo, useState } from 'react';
+import { hasKind } from '../../../../engine/contract/claim-kinds';
 import { useWords } from '../../../../engine/i18n/use-words';
 import { type Block, plainText } from '../../../../engine/lessons/lesson';
 import { textOf } from '../../../../engine/lessons/lesson-text';
@@ -92,7 +93,7 @@ export function StopHeadline({ stop, isTurned, line = [] }: StopHeadlineProps): 
           {hasReason && (
             <span data-testid="stop-reason">
               {/* A request has no full stop. */}
-              {claim?.kind === 'act.request' && because !== '' ? ' · ' : ' '}
+              {hasKind(claim, 'act.request') && because !== '' ? ' · ' : ' '}
               {because}
             </span>
           )}

@@ -1,6 +1,6 @@
+import type { ActKind } from '../../../../engine/contract/claim-kinds';
 import type { Claim as AnyClaim } from '../../../../engine/contract/story';
 import type { World } from '../../../../engine/kernel/world';
-import type { ActKind } from '../../../shared/act-claims';
 import type { Raft } from '../../model/state';
 
 /** What the story can tell besides plain acts. The tests demand a check against the world for each. */

@@ -1,5 +1,5 @@
+import type { ActKind } from '../../../../engine/contract/claim-kinds';
 import type { Claim as AnyClaim } from '../../../../engine/contract/story';
-import type { ActKind } from '../../../shared/act-claims';
 import type { ClaimKind as EnsembleKind } from '../../../zookeeper/explain/story/kinds';
 
 /** What the story can tell besides plain acts. The tests demand a check against the world for each. */

@@ -1,6 +1,6 @@
+import type { ActKind } from '../../../../engine/contract/claim-kinds';
 import type { Claim as AnyClaim } from '../../../../engine/contract/story';
 import type { ProcessId } from '../../../../engine/kernel/ids';
-import type { ActKind } from '../../../shared/act-claims';
 import type { Zxid } from '../../model/zxid';
 
 /** What the story can tell besides plain acts. The tests demand a check against the world for each. */
