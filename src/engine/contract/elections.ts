@@ -2,6 +2,7 @@ import type { Instant, ProcessId, StepIndex } from '../kernel/ids';
 import type { ProtocolTypes } from '../kernel/protocol';
 import type { Sentence } from '../kernel/sentence';
 import type { Trace } from '../kernel/trace';
+import type { World } from '../kernel/world';
 
 /** What a protocol with a lasting leader contributes to the last sentence of an election. */
 export interface Elections<P extends ProtocolTypes> {
@@ -13,6 +14,8 @@ export interface Elections<P extends ProtocolTypes> {
   readonly withFate?: readonly string[];
   /** The page asks only while all rules hold and the winner still leads. */
   result(past: Trace<P>, win: Win): ElectionResult;
+  /** What servers have dropped of the logs with which the run began, between two worlds. Null if that is nothing. */
+  repair?(before: () => World<P>, now: World<P>): Sentence | null;
 }
 
 export interface Win {
@@ -26,4 +29,11 @@ export interface ElectionResult {
   readonly says: Sentence;
   /** Why it has won, in at most 56 characters, 25 in Chinese. Null unless the run shows that. */
   readonly because: Sentence | null;
+  readonly absent?: Absent | null;
+}
+
+/** A server that was down during an election, although its disk shows a newer log or epoch than that of the winner. */
+export interface Absent {
+  readonly process: ProcessId;
+  readonly newer: 'log' | 'epoch';
 }

@@ -69,7 +69,14 @@ function isFirstToTimeOut(election) {
   return (ids.length > 0 && ids.every((id) => id === election.win.process)) || `these have timed out: ${ids}`;
 }
 
-const hasLeader = (past, term) => winsIn(past).some(({ facts }) => facts.term === term);
+const isFromBefore = ({ setup }, term) => setup.processes.some(({ stable }) => stable.term >= term);
+const askedForOldTerm = ({ past, steps, rival }) =>
+  steps.some(
+    (step) =>
+      actorOf(step) === rival &&
+      step.effects.some(({ milestone, facts }) => milestone === 'campaigned' && isFromBefore(past, facts.term)),
+  );
+const mayHaveLeader = (past, term) => isFromBefore(past, term) || winsIn(past).some(({ facts }) => facts.term === term);
 
 export const winners = {
   'story.end.replaces': (past, { name, old }) => {
@@ -89,17 +96,19 @@ export const winners = {
     ({ own, voters }, { zxid }) => own.zxid === rankOf(zxid) && voters.every((each) => each.zxid < own.zxid),
   ),
   'zookeeper.story.won.epoch': ofVotes(({ own, voters }) => voters.every(({ epoch }) => epoch < own.epoch)),
+  'zookeeper.story.won.epochFirst': ofVotes(({ own, rival }) => rival.zxid > own.zxid && rival.epoch < own.epoch),
   'zookeeper.story.won.onlyId': ofVotes(({ own, voters }) => voters.every(({ id }) => id < own.id)),
   'zookeeper.story.won.late': ofVotes(({ own, rival }) => beats(rival, own)),
 
   'raft.story.won.first': ofWin(isFirstToTimeOut),
   'raft.story.won.again': ofWin((election, { failed }) =>
-    failed !== election.win.facts.term - 1 || hasLeader(election.past, failed)
-      ? 'it had one'
+    failed !== election.win.facts.term - 1 || mayHaveLeader(election.past, failed)
+      ? 'it may have had one'
       : isFirstToTimeOut(election),
   ),
   'raft.story.won.votes': ofWin(
-    (election) => timeoutsOf(election).includes(election.rival) || 'it did not ask earlier',
+    (election) =>
+      timeoutsOf(election).includes(election.rival) || askedForOldTerm(election) || 'it did not ask earlier',
   ),
   'raft.story.won.log': ofWin(({ past, steps, rival }) => {
     const isRefusedForLog = (step) => {

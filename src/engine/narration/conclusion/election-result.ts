@@ -1,29 +1,41 @@
 import { hasKind } from '../../contract/claim-kinds';
 import type { ElectionResult, Win } from '../../contract/elections';
+import { isOutsideAssumptions } from '../../kernel/assumptions';
 import { isShipped } from '../../kernel/code';
+import { worldAt } from '../../kernel/run';
 import { at, last } from '../../kernel/vector';
 import { nameIn, processOf } from '../../kernel/world';
+import type { AnyTrace } from '../../runs/any-trace';
 import { outageOf } from '../../story/outage';
 import { workingLeader } from '../../story/standing';
 import { durationText } from '../../text/duration-text';
-import { type Ending, type Headline, reworded, say } from './ending';
+import { type Ending, endsOnDetail, fitting, type Headline, joined, reworded, say } from './ending';
 
 /** A live cluster asks again at every heartbeat. */
 const results = new WeakMap<Win, ElectionResult>();
 
 /** Who has won and why. Null unless the present leader has won since the last act, and the last sentence is about that election. */
 export function electionResult(ending: Ending): Headline | null {
-  const { past, entry, telling, lastClaim, receipts } = ending;
+  const { past, entry, words, telling, lastClaim, receipts } = ending;
   const { story } = entry;
   const { world } = past.head;
   const { elections } = story;
   if (elections === undefined || !isShipped(past.setup)) return null;
   const namesFate = elections.withFate?.includes(lastClaim.kind) === true;
-  if (!namesFate && !hasKind(lastClaim, 'waiting') && !elections.replaces.includes(lastClaim.kind)) return null;
-  const win = winSince(ending, last(past.interventions)?.step ?? -1);
+  const isAboutWin = namesFate || hasKind(lastClaim, 'waiting') || elections.replaces.includes(lastClaim.kind);
+  if (!isAboutWin && !endsOnDetail(ending)) return null;
+  const since = lastActBesidesFirstStarts(past);
+  const win = winSince(ending, since);
   if (win === null || win.process !== workingLeader(world, story)) return null;
+  const repair = isOutsideAssumptions(past) ? null : (elections.repair?.(() => worldAt(past, since), world) ?? null);
+  const hasLatecomer = win.step < (last(past.interventions)?.step ?? -1);
+  // A latecomer can be the point of a run, such as one whose larger id does not matter.
+  if (repair === null && (hasLatecomer ? lastClaim.because?.isUnusual : !isAboutWin)) return null;
   const result = results.get(win) ?? elections.result(past, win);
   results.set(win, result);
+  const { absent } = result;
+  const wasDown = absent && say('wasDown', { name: nameIn(past, absent.process), newer: absent.newer });
+  const because = joined(fitting([result.because, wasDown], words));
   const old = world.processes.find((each) => each.status === 'up' && story.place(each, world).role === 'stale');
   const values = { epoch: 'none', ballot: 'none', ...result.says.values };
   const says = old ? say('replaces', { ...values, old: nameIn(world, old.id) }) : result.says;
@@ -32,14 +44,24 @@ export function electionResult(ending: Ending): Headline | null {
   const outage = isOwn ? say('outage', { time: durationText(stop.to - stop.from) }) : null;
   const [only, other] = receipts;
   if (namesFate && !old && other === undefined) {
-    const claim = { ...lastClaim, because: result.because ?? lastClaim.because };
+    const claim = { ...lastClaim, because: because ?? lastClaim.because };
     return { claim, outage, includes: only && { request: only.id, rest: says } };
   }
-  if (result.because === null && outage === null && !old && hasKind(lastClaim, 'waiting')) return null;
+  if (because === null && outage === null && !old && hasKind(lastClaim, 'waiting')) return null;
   // In a run with clients, it is news that a session has survived the election.
   const aside =
     lastClaim.actor !== null && processOf(world, lastClaim.actor)?.kind === 'client' ? lastClaim.says : null;
-  return { claim: reworded(ending, 'result', says, result.because), aside, outage };
+  return { claim: reworded(ending, 'result', says, because), aside: repair ?? aside, outage };
+}
+
+/** A server that starts for the first time only joins the cluster. So the election before that is still the news. */
+function lastActBesidesFirstStarts({ interventions, head: { world } }: AnyTrace): number {
+  for (let i = interventions.length - 1; ; i--) {
+    const done = at(interventions, i);
+    if (done === undefined) return -1;
+    const { act, step } = done;
+    if (act.type !== 'start' || act.voters || processOf(world, act.process)?.incarnation !== 1) return step;
+  }
 }
 
 /** The newest win of an election, unless it was before this step. */

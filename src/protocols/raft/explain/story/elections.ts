@@ -1,13 +1,16 @@
-import type { Elections, Win } from '../../../../engine/contract/elections';
+import type { Absent, Elections, Win } from '../../../../engine/contract/elections';
 import type { Past } from '../../../../engine/contract/story';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import type { Effect } from '../../../../engine/kernel/protocol';
-import { actorOf, arrivalIn } from '../../../../engine/kernel/run';
+import { actorOf, arrivalIn, worldAt } from '../../../../engine/kernel/run';
 import type { Sentence } from '../../../../engine/kernel/sentence';
 import { slice, toArray } from '../../../../engine/kernel/vector';
-import { nameIn } from '../../../../engine/kernel/world';
+import { isRunning, nameIn, processOf } from '../../../../engine/kernel/world';
+import { lastPosition } from '../../model/log';
+import { isVoter } from '../../model/members';
 import type { Raft } from '../../model/state';
 import { membersOf } from '../cluster';
+import { beforeRun, repairBetween } from './first-disks';
 import type { ClaimKind } from './kinds';
 import { areEnough } from './overview';
 import { say } from './say';
@@ -39,13 +42,27 @@ export const elections: Elections<Raft> = {
     const term = Number(wins.at(-1)?.facts.term);
     const previous = wins.findLast(({ facts }) => Number(facts.term) < term);
     const attempts = attemptsIn(past, previous?.step ?? 0, win.step);
-    const isFirstTerm = Number(previous?.facts.term ?? 0) === term - 1;
+    // A term from before the run may have had a winner, even if it has left no entry.
+    const { newestEra } = beforeRun(past.setup);
+    const followsFailure = Math.max(Number(previous?.facts.term ?? 0), newestEra) < term - 1;
     return {
       says: say('claim.leads', { name: nameIn(past, win.process), term }),
-      because: whyWon(past, win, attempts, { term, isFirstTerm }),
+      because: whyWon(past, win, attempts, { term, followsFailure }),
+      absent: previous === undefined ? newerButDown(past, win) : null,
     };
   },
+  repair: repairBetween,
 };
+
+/** At the first win of a run, all logs are still those of its start. */
+function newerButDown(past: Past<Raft>, { process, step }: Win): Absent | null {
+  const world = worldAt(past, step);
+  const [newest] = past.setup.processes
+    .filter(({ id }) => id === process || (isVoter(past.setup.config.members, id) && !isRunning(processOf(world, id))))
+    .map(({ id, stable }) => ({ id, ...lastPosition(stable.log) }))
+    .toSorted((a, b) => b.term - a.term || b.index - a.index || Number(b.id === process) - Number(a.id === process));
+  return newest === undefined || newest.id === process ? null : { process: newest.id, newer: 'log' };
+}
 
 /** A server asks for the votes of a term. Its pre-vote is a part of the attempt. */
 interface Attempt {
@@ -87,7 +104,7 @@ function whyWon(
   past: Past<Raft>,
   { process: winner }: Win,
   attempts: readonly Attempt[],
-  { term, isFirstTerm }: { readonly term: number; readonly isFirstTerm: boolean },
+  { term, followsFailure }: { readonly term: number; readonly followsFailure: boolean },
 ): Sentence | null {
   const position = attempts.findLastIndex((each) => each.by === winner && each.term === term);
   const own = attempts[position];
@@ -101,7 +118,9 @@ function whyWon(
     ({ yes, tooOld }) => !areEnough(members, yes) && areEnough(members, [...yes, ...tooOld]),
   );
   if (outdated !== undefined) return say('won.log', { rival: nameIn(past, outdated.by) });
-  const rival = earlier.find((each) => each.term === term);
+  // A server that the start has left behind asks for a term that is over.
+  const { newestEra } = beforeRun(past.setup);
+  const rival = earlier.find((each) => each.term === term || (!followsFailure && each.term <= newestEra));
   if (rival !== undefined) return say('won.votes', { rival: nameIn(past, rival.by) });
-  return isFirstTerm ? say('won.first', { name }) : say('won.again', { name, failed: term - 1 });
+  return followsFailure ? say('won.again', { name, failed: term - 1 }) : say('won.first', { name });
 }

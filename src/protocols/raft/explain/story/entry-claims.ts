@@ -16,7 +16,7 @@ import type { Raft, RaftRequest, RaftResult } from '../../model/state';
 import { contextOf, leaderOf, membersOf, type Server, stableOf, stateOf } from '../cluster';
 import { entryName, entryOn, shortened, shortRequest } from './entry-name';
 import { clockOf, type Event, logRuleOff, lostDisk, unlessOff } from './event';
-import { whyMaybeCommitted } from './first-disks';
+import { whyOlderEntryGoes } from './first-disks';
 import { inheritedWrite } from './inherited-write';
 import type { Claim } from './kinds';
 import { lostWrites } from './lost-writes';
@@ -280,10 +280,12 @@ export function dropped({ past, step, world, actor }: Event, { first, last }: Fa
   const isRepaired = conflictsOf({ past, step }, actor).length > 0;
   const added = lastIndex(stableOf(processOf(world, actor) as Server).log) - Number(first) + 1;
   const values = { name: nameIn(world, actor), count, ...(isRepaired ? { added } : {}) };
-  const cause = lostDisk(past) ?? logRuleOff(world) ?? (log && whyMaybeCommitted(past, log, Number(first)));
+  const older = log && whyOlderEntryGoes(past, log, Number(first));
+  const cause = lostDisk(past) ?? logRuleOff(world) ?? (older?.isInDoubt ? older.because : null);
   const request = lost ? shortRequest(lost) : 'none';
-  const because =
-    cause ?? (term === null ? say('because.drops', { request, lost: lostIn(step.effects) }) : say('because.erased'));
+  // The run knows only its own clients.
+  const usual = (!lost && older?.because) || say('because.drops', { request, lost: lostIn(step.effects) });
+  const because = cause ?? (term === null ? usual : say('because.erased'));
   const more = { because, about: about(actor) };
   return term !== null && cause === null
     ? claimOf('erases', actor, { name: values.name, term }, { ...more, isKey: true })

@@ -2,30 +2,56 @@ import type { Past } from '../../../../engine/contract/story';
 import { erasesDisk } from '../../../../engine/kernel/act';
 import type { Sentence } from '../../../../engine/kernel/sentence';
 import { toArray } from '../../../../engine/kernel/vector';
-import { agreeAt, type Log, lastPosition } from '../../model/log';
-import type { Raft, Stable } from '../../model/state';
-import { areEnough } from './overview';
+import { processOf, type World } from '../../../../engine/kernel/world';
+import { beforeRunWith } from '../../../shared/before-run';
+import { agreeAt, entriesAfter, type Log, lastIndex, lastPosition } from '../../model/log';
+import { isMajority } from '../../model/members';
+import type { Raft } from '../../model/state';
+import { type Server, stableOf } from '../cluster';
 import { say } from './say';
 
+export const beforeRun = beforeRunWith<Raft>({
+  knownEra: ({ term }) => term,
+  wonEra: ({ log }) => lastPosition(log).term,
+  isQuorum: ({ config }, ids) => isMajority(config.members, (id) => ids.includes(id)),
+});
+
 /**
- * That a leader lacks an entry proves that it was not committed only if no disk was lost. Says so if the entry is older than the
- * run, and the disks leave room for such a loss. Otherwise null.
+ * Why an entry that is older than the run can be erased. That a leader lacks it proves that it was not committed only if no disk
+ * was lost. Null if the entry is from the run.
  */
-export function whyMaybeCommitted({ setup, interventions }: Past<Raft>, log: Log, index: number): Sentence | null {
-  const { processes, config } = setup;
-  const idsWith = (fits: (disk: Stable) => boolean) =>
-    processes.flatMap(({ id, stable }) => (fits(stable) ? [id] : []));
+export function whyOlderEntryGoes(
+  { setup, interventions }: Past<Raft>,
+  log: Log,
+  index: number,
+): { readonly because: Sentence; readonly isInDoubt: boolean } | null {
+  const { idsWith, isKnown, won } = beforeRun(setup);
   const holders = idsWith((disk) => agreeAt(disk.log, log, index));
   if (holders.length === 0) return null;
   // An empty disk can have replaced one that had the entry.
   const empty = idsWith(({ term }) => term === 0);
   const isErased = toArray(interventions).some(({ act }) => erasesDisk(act));
-  const couldHaveMajority = (empty.length > 0 || isErased) && areEnough(config.members, [...holders, ...empty]);
-  // A majority has voted for the leader that wrote the newest entry. If too few know that term, some disks are older copies.
-  const newest = Math.max(...processes.map(({ stable }) => lastPosition(stable.log).term));
-  const isTermLost = !areEnough(
-    config.members,
-    idsWith(({ term }) => term >= newest),
-  );
-  return couldHaveMajority || isTermLost ? say('because.maybeCommitted') : null;
+  const couldHaveMajority =
+    (empty.length > 0 || isErased) &&
+    isMajority(setup.config.members, (id) => holders.includes(id) || empty.includes(id));
+  const isInDoubt = couldHaveMajority || !isKnown(won?.era ?? 0);
+  return { because: say(isInDoubt ? 'because.maybeCommitted' : 'because.dropsOlder'), isInDoubt };
+}
+
+/** Who has lost entries that are older than the run, between two worlds. */
+export function repairBetween(earlier: () => World<Raft>, now: World<Raft>): Sentence | null {
+  if (beforeRun(now.setup).isBlank) return null;
+  const before = earlier();
+  const losses = now.setup.processes.flatMap(({ id, name, stable: { log: first } }) => {
+    const lacksIn = (world: World<Raft>): number => {
+      const { log } = stableOf(processOf(world, id) as Server);
+      // A snapshot hides which entries the server had.
+      if (log.base.index > 0) return Number.NaN;
+      return lastIndex(first) - entriesAfter(first, 0).filter((_, i) => agreeAt(first, log, i + 1)).length;
+    };
+    const count = lacksIn(now) - lacksIn(before);
+    return count > 0 ? { name, count } : [];
+  });
+  const [only, second] = losses;
+  return only ? say('result.repair', { ...only, second: second?.name ?? 'none', servers: losses.length }) : null;
 }

@@ -10,6 +10,7 @@ import { weightOf } from '../../model/quorum-verifier';
 import type { ZooKeeper } from '../../model/state';
 import { shortZxid, startsEpoch } from '../../model/zxid';
 import { contextOf, placeOf, voteOf } from '../ensemble';
+import { newerButDown, repairBetween } from './first-disks';
 import type { ClaimKind } from './kinds';
 import { isCut } from './overview';
 import { say } from './say';
@@ -31,12 +32,17 @@ export const elections: Elections<ZooKeeper> = {
   replaces,
   withFate: ['survives', 'lost'] satisfies ClaimKind[],
   result: (past, win) => electionResult(worldAt(past, win.step), win),
+  repair: repairBetween,
 };
 
 /** `world` is the one in which the winner begins to serve. */
 export function electionResult(world: World<ZooKeeper>, { process }: Win): ElectionResult {
   const epoch = contextOf(processOf(world, process))?.stable.currentEpoch ?? 0;
-  return { says: say('claim.serves', { name: nameIn(world, process), epoch }), because: whyWon(world, process, epoch) };
+  return {
+    says: say('claim.serves', { name: nameIn(world, process), epoch }),
+    because: whyWon(world, process, epoch),
+    absent: newerButDown(world, process),
+  };
 }
 
 /** Compares the first vote of the winner with the best first vote of the others. */
@@ -61,9 +67,11 @@ function whyWon(world: World<ZooKeeper>, winner: ProcessId, epoch: number): Sent
   const [name, rival] = [nameIn(world, winner), nameIn(world, second.leader)];
   if (isBetter(config, second, own)) return say('won.late', { name, rival });
   if (config.variant === 'paper') return say('won.onlyId');
+  const longer = others.find(({ zxid }) => zxid > own.zxid);
+  if (longer) return say('won.epochFirst', { rival: nameIn(world, longer.leader) });
   if (second.peerEpoch < own.peerEpoch) return say('won.epoch', { name });
-  // A vote of an older epoch loses even with a larger zxid. Then no single comparison has decided.
-  if (others.some(({ zxid }) => zxid > second.zxid)) return null;
+  // A vote of an older epoch can have the zxid of the winner, and the second one a smaller zxid.
+  if (others.some(({ zxid }) => zxid === own.zxid && zxid > second.zxid)) return null;
   if (second.zxid < own.zxid)
     return say('won.zxid', { name, zxid: shortZxid(own.zxid), isWrite: !startsEpoch(own.zxid) });
   if (others.some(({ peerEpoch, zxid }) => peerEpoch !== own.peerEpoch || zxid !== own.zxid))

@@ -7,6 +7,7 @@ import { isQuorum } from '../../model/quorum-verifier';
 import type { Stable, ZooKeeper } from '../../model/state';
 import { epochOf, noZxid, shortZxid, type Zxid } from '../../model/zxid';
 import { logOf, type Server } from '../ensemble';
+import { beforeRun } from './first-disks';
 import { hasWrite } from './overview';
 
 /** `standalone`: yes, by a server that ran alone. `maybe`: it is older than the run, and the first disks do not rule that out. */
@@ -38,7 +39,8 @@ function logAt(past: Past<ZooKeeper>, reached: Reached): Vector<Transaction> {
   return log;
 }
 
-function beforeTheRun({ processes, config }: Setup<ZooKeeper>, zxid: Zxid): WasCommitted {
+function beforeTheRun(setup: Setup<ZooKeeper>, zxid: Zxid): WasCommitted {
+  const { processes, config } = setup;
   const voters = processes.filter(({ id }) => config.voters.includes(id));
   const holders = processes
     .filter((each) => config.observers.includes(each.id) || voters.includes(each))
@@ -54,7 +56,7 @@ function beforeTheRun({ processes, config }: Setup<ZooKeeper>, zxid: Zxid): WasC
   // An empty disk can have replaced one that had the write.
   const couldHaveQuorum = areQuorum((disk) => disk.acceptedEpoch === 0 || hasWrite(disk.history, zxid));
   // No leader proposes anything before a quorum has promised its epoch. So some of these disks are not the original ones.
-  const isEpochLost = !areQuorum((disk) => disk.acceptedEpoch >= epochOf(zxid));
+  const isEpochLost = !beforeRun(setup).isKnown(epochOf(zxid));
   // A later leader has served with it. And observers get only committed writes.
   const wasBuiltOn = holders.some(
     ({ id, stable }) => config.observers.includes(id) || epochOf(last(stable.history)?.zxid ?? noZxid) > epochOf(zxid),
