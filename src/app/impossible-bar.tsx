@@ -12,12 +12,16 @@ import './offline/update-bar.css';
 export function ImpossibleBar(): JSX.Element {
   const t = useWords();
   const isInPlay = usePage(({ where }) => where.route.screen === 'play');
-  const load = usePlayer(({ entry, scenario }) =>
-    'disks' in scenario.parts.fields && !scenario.parts.fields.code ? entry.answers : null,
+  const typed = usePlayer(({ entry, scenario }) =>
+    'disks' in scenario.parts.fields && !scenario.parts.fields.code ? entry : null,
   );
+  const entry = isInPlay ? typed : null;
   const setup = usePlayer((state) => currentTrace(state).setup);
-  const { data: answers } = useLoaded((isInPlay && load) || null);
-  const found = useMemo(() => answers && impossibleStart(answers, setup)[0], [answers, setup]);
+  const { data: answers } = useLoaded(entry?.answers ?? null);
+  const found = useMemo(
+    () => entry && (answers || !entry.answers) && impossibleStart(entry, answers, setup)[0],
+    [entry, answers, setup],
+  );
   const [closed, close] = useState<object | null>(null);
   return (
     <div aria-live="polite">

@@ -89,7 +89,8 @@ async function explainScript(request: ExplainRequest, script: Script<ProtocolTyp
       ...(obstacle && { unanswered: t(obstacle) }),
     },
     paragraphs: [...topics, ...originTopics(origin)].map((topic) => paragraphOf(topic, trace, t)),
-    notes: impossible.length > 0 ? [] : await impossibleNotes(script, t),
+    // Without a command there is no run, so only the logs count.
+    notes: impossible.length > 0 || script.commands.length === 0 ? [] : await impossibleNotes(script, t),
   });
 }
 

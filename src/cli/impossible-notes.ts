@@ -8,6 +8,6 @@ export async function impossibleNotes(
   { entry, setup, file }: Script<ProtocolTypes>,
   t: Translate,
 ): Promise<readonly string[]> {
-  const found = entry.answers === undefined ? [] : impossibleStart(await entry.answers(), setup);
+  const found = impossibleStart(entry, await entry.answers?.(), setup);
   return found.map(({ reason }) => t('cli.impossibleStart', { file, reason: t(reason) }));
 }

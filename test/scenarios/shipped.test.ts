@@ -161,7 +161,7 @@ describe.each(shipped)('the run of $id', ({ id, text, script, golden }) => {
   if (entry.answers)
     it('begins and ends with disks that can occur', async () => {
       const [answers, { trace }] = [await entry.answers(), performance];
-      expect([...impossibleStart(answers, trace.setup), ...judgeEnd(answers, trace).impossible]).toEqual([]);
+      expect([...impossibleStart(entry, answers, trace.setup), ...judgeEnd(answers, trace).impossible]).toEqual([]);
     });
 
   if (entry.story.logs)

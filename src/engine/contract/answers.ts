@@ -8,6 +8,7 @@ import type { Sentence } from '../kernel/sentence';
 import type { Trace } from '../kernel/trace';
 import { toArray } from '../kernel/vector';
 import { nameIn, type Process, type Setup, type World } from '../kernel/world';
+import type { ProtocolEntry } from './entry';
 
 /** What follows from the logs of a cluster. */
 export interface Answers<P extends ProtocolTypes = ProtocolTypes> {
@@ -92,11 +93,15 @@ function judge<P extends ProtocolTypes>(answers: Answers<P>, setup: Setup<P>, wo
   return { impossible: origin?.verdict === 'no' ? [origin.impossibility] : impossible, origin };
 }
 
-/** Why a run cannot start with these disks. */
-export const impossibleStart = <P extends ProtocolTypes>(
-  answers: Answers<P>,
+/** Why a run cannot start with these disks. `answers` are those of the entry, if it has any. */
+export function impossibleStart<P extends ProtocolTypes>(
+  { startConflicts }: Pick<ProtocolEntry<P>, 'startConflicts'>,
+  answers: Answers<P> | null | undefined,
   setup: Setup<P>,
-): readonly Impossibility[] => judge(answers, setup, null).impossible;
+): readonly Impossibility[] {
+  const found = answers ? judge(answers, setup, null).impossible : [];
+  return found.length > 0 || !isShipped(setup) ? found : (startConflicts?.(setup) ?? []);
+}
 
 /** Judges the disks at the end of a run. A wiped disk breaks the promises on which the reasons rely. */
 export const judgeEnd = <P extends ProtocolTypes>(answers: Answers<P>, { interventions, head }: Trace<P>): Judgement =>

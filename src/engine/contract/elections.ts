@@ -2,7 +2,6 @@ import type { Instant, ProcessId, StepIndex } from '../kernel/ids';
 import type { ProtocolTypes } from '../kernel/protocol';
 import type { Sentence } from '../kernel/sentence';
 import type { Trace } from '../kernel/trace';
-import type { World } from '../kernel/world';
 
 /** What a protocol with a lasting leader contributes to the last sentence of an election. */
 export interface Elections<P extends ProtocolTypes> {
@@ -14,8 +13,8 @@ export interface Elections<P extends ProtocolTypes> {
   readonly withFate?: readonly string[];
   /** The page asks only while all rules hold and the winner still leads. */
   result(past: Trace<P>, win: Win): ElectionResult;
-  /** What servers have dropped of the logs with which the run began, between two worlds. Null if that is nothing. */
-  repair?(before: () => World<P>, now: World<P>): Sentence | null;
+  /** What the logs with which the run began have lost since a step. Null if that is nothing. */
+  repair?(past: Trace<P>, since: number): Sentence | null;
 }
 
 export interface Win {

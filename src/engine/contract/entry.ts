@@ -1,7 +1,8 @@
 import type { Protocol, ProtocolTypes } from '../kernel/protocol';
 import type { Trace } from '../kernel/trace';
+import type { Setup } from '../kernel/world';
 import type { Annotator } from './annotator';
-import type { Answers } from './answers';
+import type { Answers, Impossibility } from './answers';
 import type { CrashTable } from './crash-point';
 import type { Portrait } from './describe';
 import type { Dialect } from './dialect';
@@ -41,6 +42,8 @@ export interface ProtocolEntry<P extends ProtocolTypes = ProtocolTypes> {
   readonly firstView?: 'states';
   /** Loads what it can say about its logs: who can win, and why a state cannot occur. */
   readonly answers?: () => Promise<Answers<P>>;
+  /** Why disks that `answers` accept still cannot occur, and could break a property. It is asked only about the start of a run. */
+  readonly startConflicts?: (setup: Setup<P>) => readonly Impossibility[];
   /** Loads what the message diagram and the report say of its steps. */
   readonly annotator?: () => Promise<Annotator<P>>;
   /** Without it, Kill has no When. A table can load on demand, unless it has a star: that gives Kill its name. */

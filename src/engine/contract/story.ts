@@ -33,6 +33,8 @@ export interface Story<P extends ProtocolTypes> extends Results<P> {
   /** Null unless the claim tells a step between the loss of a leader and the next one. A crash point can shorten those. */
   electionPart?(claim: Claim): ElectionPart | null;
   readonly elections?: Elections<P>;
+  /** Whether the run began with something on its disks. */
+  hasTypedDisks?(world: World<P>): boolean;
   /** Who cannot go on until something is repaired. */
   waiting?(past: Past<P>): Waiting | null;
   readonly timeouts?: Timeouts<P>;

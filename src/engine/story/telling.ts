@@ -8,11 +8,13 @@ import type { Facts, ProtocolTypes } from '../kernel/protocol';
 import { actorOf, repeatStep, rewind, worldAt } from '../kernel/run';
 import type { Sentence } from '../kernel/sentence';
 import type { Step, Trace } from '../kernel/trace';
-import { at, emptyVector, last, lowerBound, push, slice, take, type Vector } from '../kernel/vector';
+import { at, emptyVector, last, lowerBound, push, set, slice, take, type Vector } from '../kernel/vector';
 import { isRunning, processOf, type World } from '../kernel/world';
 import { cachedStep } from '../kernel/world-cache';
 import { choiceClaim } from './choice-claim';
+import { withDownAtStart } from './down-at-start';
 import { latestTimeout } from './failed-rounds';
+import { isFirstStart } from './is-first-start';
 import { type Speech, silence, speak } from './speech';
 import { type Fold, withTimeoutCause } from './timeout-claims';
 import { tellWaiting, type WaitStatus } from './waiting';
@@ -94,6 +96,8 @@ interface Draft<P extends ProtocolTypes> {
   index: number;
   world: World<P>;
   readonly telling: { -readonly [Part in keyof Telling]: Telling[Part] };
+  /** The scene before the first step, as the protocol has told it. */
+  opening?: Scene | undefined;
   speech: Speech;
   wait: WaitStatus;
   fold: Fold;
@@ -168,6 +172,7 @@ function firstDraft<P extends ProtocolTypes>(trace: Trace<P>, story: Story<P>): 
     places: [],
   };
   addMoment(draft, rewind(trace, -1, { world, ghost: null }), story);
+  draft.opening = last(draft.telling.scenes);
   return draft;
 }
 
@@ -247,6 +252,7 @@ function addMoment<P extends ProtocolTypes>(draft: Draft<P>, past: Past<P>, stor
   const { world } = past.head;
   const { telling } = draft;
   addScene(draft, past, story, before);
+  nameDownAtStart(draft, past);
   const places = world.processes.map((process) => story.place(process, world));
   telling.lanes = lanesAt(telling.lanes, world.now, places, draft.places);
   draft.places = places;
@@ -268,6 +274,13 @@ function addScene<P extends ProtocolTypes>(draft: Draft<P>, past: Past<P>, story
   if (claim === null) return;
   const writtenBy = claim === said ? 'speak' : claim === own ? 'choiceClaim' : 'withTimeoutCause';
   telling.scenes = push(withoutRepeated(telling.scenes, claim, at), { step, at, claim, writtenBy });
+}
+
+/** Who stays down is known only after the first acts. Each of them corrects the opening. */
+function nameDownAtStart<P extends ProtocolTypes>(draft: Draft<P>, past: Past<P>): void {
+  const { opening, telling } = draft;
+  if (opening !== undefined && past.setup.start === 'none' && isFirstStart(past, draft.index))
+    telling.scenes = set(telling.scenes, 0, { ...opening, claim: withDownAtStart(opening.claim, past) });
 }
 
 function addWaiting<P extends ProtocolTypes>(draft: Draft<P>, past: Past<P>, story: Story<P>): void {

@@ -2,6 +2,8 @@ import { entryOf, type ProtocolEntry } from '../../engine/contract/entry';
 import { withFaults } from '../shared/faults/with-faults';
 import { withOwnRules } from '../shared/own-rule';
 import { withCode } from '../shared/with-code';
+import { impossibleIn } from './explain/answers/impossible';
+import { instanceOf } from './explain/answers/instance';
 import { crashTable as commitTable } from './explain/commit/crash-points';
 import { dialect as commitDialect } from './explain/commit/dialect';
 import { portrait as commitPortrait } from './explain/commit/portrait';
@@ -56,6 +58,7 @@ export const fastPaxosEntry: ProtocolEntry<FastPaxos> = {
   story: withFaults(fastStory, fastDialect, fastFaults),
   dialect: fastDialect,
   sizing: fastSizing,
+  startConflicts: (setup) => impossibleIn(instanceOf(setup, null, ({ stable }) => stable.accepted)),
 };
 export const paxosCommitEntry: ProtocolEntry<PaxosCommit> = {
   protocol: paxosCommit,

@@ -7,6 +7,7 @@ import { portrait } from './explain/portrait';
 import { drawElection } from './explain/puzzles/draw-election';
 import { drawLogs } from './explain/puzzles/draw-logs';
 import { sizing } from './explain/sizing';
+import { startConflicts } from './explain/start-conflicts';
 import { faults } from './explain/story/faults';
 import { beforeJoins } from './explain/story/member-changes';
 import { ownRules } from './explain/story/own-rules';
@@ -26,5 +27,6 @@ export const raftEntry: ProtocolEntry<Raft> = {
   annotator: async () => (await import('./explain/annotator')).annotator,
   crashPoints: async () => (await import('./explain/crash-points')).crashTable,
   answers: async () => (await import('./explain/answers')).answers,
+  startConflicts,
 };
 export const entries = [entryOf(raftEntry)];

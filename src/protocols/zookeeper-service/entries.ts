@@ -1,7 +1,9 @@
 import { entryOf, type ProtocolEntry } from '../../engine/contract/entry';
 import { sheetNames } from '../../engine/contract/sheet-names';
+import { begin } from '../../engine/kernel/run';
 import { withFaults } from '../shared/faults/with-faults';
 import { zookeeperEntry } from '../zookeeper/entries';
+import { startConflicts } from '../zookeeper/explain/start-conflicts';
 import { dialect } from './explain/dialect/dialect';
 import { beforeJoins } from './explain/joining/before-joins';
 import { portrait } from './explain/portrait';
@@ -9,6 +11,7 @@ import { sizing } from './explain/sizing';
 import { faults } from './explain/story/faults';
 import { story } from './explain/story/story';
 import { service } from './model/protocol';
+import { serversIn } from './model/servers-only';
 import type { Service } from './model/state';
 
 export const serviceEntry: ProtocolEntry<Service> = {
@@ -26,6 +29,7 @@ export const serviceEntry: ProtocolEntry<Service> = {
   annotator: async () => (await import('./explain/annotator')).annotator,
   crashPoints: async () => (await import('./explain/crash-points')).crashTable,
   answers: async () => (await import('./explain/answers')).answers,
+  startConflicts: (setup) => startConflicts(serversIn(begin(service, setup).head.world).setup),
   znodes: async () => (await import('./explain/znodes')).znodes,
   mainView: 'znodes',
   sheets: sheetNames,

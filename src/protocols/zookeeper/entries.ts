@@ -5,6 +5,7 @@ import { withCode } from '../shared/with-code';
 import { dialect } from './explain/dialect/dialect';
 import { portrait } from './explain/portrait';
 import { sizing } from './explain/sizing';
+import { startConflicts } from './explain/start-conflicts';
 import { faults } from './explain/story/faults';
 import { ownRules } from './explain/story/own-rules';
 import { story } from './explain/story/story';
@@ -25,5 +26,6 @@ export const zookeeperEntry: ProtocolEntry<ZooKeeper> = {
   annotator: async () => (await import('./explain/annotator')).annotator,
   crashPoints: async () => (await import('./explain/crash-points')).crashTable,
   answers: async () => (await import('./explain/answers')).answers,
+  startConflicts,
 };
 export const entries = [entryOf(zookeeperEntry)];

@@ -1,7 +1,7 @@
 import { type Answers, impossibleStart } from '../../engine/contract/answers';
-import type { LogSyntax } from '../../engine/contract/start-board';
 import type { Translate } from '../../engine/i18n/translator';
 import { nameIn } from '../../engine/kernel/world';
+import type { BuildOffer } from '../../engine/runs/start/cluster-draft';
 import type { Mistake, ReadStart, Spot } from '../../engine/runs/start/read-start';
 
 /** A mistake, or a reason why the state cannot occur. */
@@ -15,7 +15,7 @@ export const remarkId = 'start-remark';
 
 export function remarksOn(
   { mistakes, result, seats }: ReadStart,
-  log: LogSyntax | undefined,
+  { entry, form }: BuildOffer,
   answers: Answers | undefined,
   t: Translate,
 ): readonly Remark[] {
@@ -25,11 +25,15 @@ export function remarksOn(
     const field = seats.find((seat) => seat.name === name)?.group?.fields.find((each) => each.key === key);
     return t('builder.fieldOf', { name, label: field === undefined ? key : t(field.label) });
   };
-  if (mistakes.length > 0 || result === null || answers === undefined || result.setup.code)
+  if (mistakes.length > 0 || result === null || result.setup.code)
     return mistakes.map((mistake) => ({ text: mistakeText(placeOf(mistake), mistake, t), spots: [mistake] }));
-  return impossibleStart(answers, result.setup).map(({ reason, cells }) => ({
+  return impossibleStart(entry, answers, result.setup).map(({ reason, cells }) => ({
     text: t('builder.impossible', { reason: t(reason) }),
-    spots: cells.map(({ process, slot }) => ({ name: nameIn(result, process), key: log?.key ?? '', index: slot + 1 })),
+    spots: cells.map(({ process, slot }) => ({
+      name: nameIn(result, process),
+      key: form.board?.log?.key ?? '',
+      index: slot + 1,
+    })),
   }));
 }
 

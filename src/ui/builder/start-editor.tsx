@@ -65,7 +65,7 @@ export function StartEditor({ offers, answers, savedStart }: StartEditorProps): 
   const read = useMemo(() => readStart(draft, titles), [draft, titles]);
   const notes = [...new Set([...drafts.notes, ...read.notes].map((note) => t(note)))];
   const ownAnswers = answers[offers.indexOf(draft.offer)];
-  const remarks = useMemo(() => remarksOn(read, board?.log, ownAnswers, t), [read, board, ownAnswers, t]);
+  const remarks = useMemo(() => remarksOn(read, draft.offer, ownAnswers, t), [read, draft.offer, ownAnswers, t]);
   const [chosen, choosePane] = useState<(typeof panes)[number]>(typed === null ? 'logs' : 'text');
   const offered = panes.filter((each) => each !== 'logs' || board?.log !== undefined);
   // The cards cannot follow a text with a mistake, so a change to them would lose that text.

@@ -1,11 +1,13 @@
 // Compares the conclusion of a run with the state in which the run ends. It reads disks and states, and no claim of a story.
 import { createTranslator } from '../../../src/engine/i18n/translator';
 import { isByHand } from '../../../src/engine/kernel/by-hand';
+import { worldAt } from '../../../src/engine/kernel/run';
 import { last, toArray } from '../../../src/engine/kernel/vector';
-import { nameIn } from '../../../src/engine/kernel/world';
+import { nameIn, processOf } from '../../../src/engine/kernel/world';
 import { conclusionOf } from '../../../src/engine/narration/conclusion';
 import { lastReceipts } from '../../../src/engine/story/receipts';
-import { sentencesIn } from './told-sentences';
+import { idOf, sentencesIn } from './told-sentences';
+import { winsIn } from './winners';
 
 const t = createTranslator('en');
 
@@ -65,7 +67,54 @@ function isDecision({ head: { world }, interventions }, decision) {
 const hasOutcome = (past, { state }) => !['commit', 'abort'].includes(state) || isDecision(past, state);
 const isChosen = (past, { value }, { dialect }) => dialect.facts(past).chosen?.value === value;
 
+/** The entries of a disk of Raft or ZooKeeper. */
+const entriesOn = ({ log, history }) => toArray(history ?? log.entries).map(({ zxid, term }) => zxid ?? term);
+
+/** The named servers lack entries with which they began, and no fewer than it says. */
+function hasDropped({ setup, head: { world } }, { name, second, count, servers }) {
+  const lost = setup.processes.map(({ stable }, i) => {
+    const { state, disk } = world.processes[i];
+    const now = entriesOn(state?.context.stable ?? disk.stable);
+    return entriesOn(stable).filter((entry, k) => now[k] !== entry).length;
+  });
+  const lostBy = (asked) => lost[setup.processes.findIndex((each) => each.name === asked)];
+  return lostBy(name) >= count && (servers === 1 || lostBy(second) > 0) && lost.filter(Boolean).length >= servers;
+}
+
+/** It began with a better vote than the winner, and did not run when that one won. */
+function wasDown(past, { name }) {
+  const win = winsIn(past).at(-1);
+  const [own, winner] = [idOf(past, name), win.process].map((id) => {
+    const { stable } = past.setup.processes.find((each) => each.id === id);
+    const entries = entriesOn(stable);
+    return [stable.currentEpoch ?? 0, entries.at(-1) ?? 0, entries.length];
+  });
+  const isNewer = own.map((each, i) => each - winner[i]).find((difference) => difference !== 0) > 0;
+  return isNewer && processOf(worldAt(past, win.step), idOf(past, name)).state === undefined;
+}
+
+/** The acceptor began with a value that is not the chosen one. */
+const hadLoser = (past, { acceptor, other, value }, entry) =>
+  other !== value &&
+  isChosen(past, { value }, entry) &&
+  past.setup.processes.find(({ name }) => name === acceptor).stable.accepted.value === other;
+
 const truths = {
+  'raft.story.result.repair': hasDropped,
+  'zookeeper.story.result.repair': hasDropped,
+  'story.end.wasDown': wasDown,
+  'paxos.story.result.unreported': hadLoser,
+  'paxos.story.result.higher': hadLoser,
+  'paxos.story.result.slot': ({ setup, head: { world } }, { slot, value, other }) => {
+    const voteOn = ({ slots }) => toArray(slots.votes)[slot - 1];
+    const chosen = world.processes
+      .map(({ state, disk }) => voteOn(state?.context.stable ?? disk.stable))
+      .filter((vote) => vote?.chosen);
+    return (
+      chosen.every((vote) => vote.value === value) &&
+      setup.processes.some(({ stable }) => voteOn(stable)?.value === other)
+    );
+  },
   ...Object.fromEntries(
     [
       ...['leads', 'replaces', 'stillLeads'].map((id) => `story.end.${id}`),

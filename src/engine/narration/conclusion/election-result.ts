@@ -2,7 +2,6 @@ import { hasKind } from '../../contract/claim-kinds';
 import type { ElectionResult, Win } from '../../contract/elections';
 import { isOutsideAssumptions } from '../../kernel/assumptions';
 import { isShipped } from '../../kernel/code';
-import { worldAt } from '../../kernel/run';
 import { at, last } from '../../kernel/vector';
 import { nameIn, processOf } from '../../kernel/world';
 import type { AnyTrace } from '../../runs/any-trace';
@@ -27,10 +26,11 @@ export function electionResult(ending: Ending): Headline | null {
   const since = lastActBesidesFirstStarts(past);
   const win = winSince(ending, since);
   if (win === null || win.process !== workingLeader(world, story)) return null;
-  const repair = isOutsideAssumptions(past) ? null : (elections.repair?.(() => worldAt(past, since), world) ?? null);
+  const isTyped = story.hasTypedDisks?.(world) === true;
+  const repair = isTyped && !isOutsideAssumptions(past) ? (elections.repair?.(past, since) ?? null) : null;
   const hasLatecomer = win.step < (last(past.interventions)?.step ?? -1);
-  // A latecomer can be the point of a run, such as one whose larger id does not matter.
-  if (repair === null && (hasLatecomer ? lastClaim.because?.isUnusual : !isAboutWin)) return null;
+  // With empty disks, a latecomer can be the point of a run, such as one whose larger id does not matter.
+  if (repair === null && (hasLatecomer ? !isTyped && lastClaim.because?.isUnusual : !isAboutWin)) return null;
   const result = results.get(win) ?? elections.result(past, win);
   results.set(win, result);
   const { absent } = result;

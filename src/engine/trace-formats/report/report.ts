@@ -88,7 +88,7 @@ function opening(run: AnnotatedRun, range: StepRange, options: WriteOptions): re
     ...conclusion(run, range, options),
     ...setting(run, range),
     ...(description ? [paragraph(description)] : []),
-    ...(answers ? impossibleStartWarning(run, answers, range) : []),
+    ...impossibleStartWarning(run, answers, range),
     ...states(run, range, options),
     ...(answers ? startAnswers(run, answers, range) : []),
   ];
@@ -102,7 +102,7 @@ function* exercise(run: AnnotatedRun, range: StepRange, options: WriteOptions): 
   yield paragraph(words('export.report.task'));
   yield* setting(run, range);
   if (conventions.length > 0) yield note(joined(conventions.map((sentence) => words(sentence))));
-  if (options.answers) yield* impossibleStartWarning(run, options.answers, range);
+  yield* impossibleStartWarning(run, options.answers, range);
   yield* states(run, range, options);
   if (!isObserved(run)) yield* table(run, range, options);
 }

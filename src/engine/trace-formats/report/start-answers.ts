@@ -18,8 +18,12 @@ function beginsWithTypedDisks({ trace }: ReportedRun, { from }: StepRange): bool
 }
 
 /** Why a typed start cannot occur. It gives nothing of the run away. */
-export function impossibleStartWarning(run: ReportedRun, answers: Answers, range: StepRange): readonly Block[] {
-  const reasons = beginsWithTypedDisks(run, range) ? impossibleStart(answers, run.trace.setup) : [];
+export function impossibleStartWarning(
+  run: ReportedRun,
+  answers: Answers | undefined,
+  range: StepRange,
+): readonly Block[] {
+  const reasons = beginsWithTypedDisks(run, range) ? impossibleStart(run.entry, answers, run.trace.setup) : [];
   const text = joined([run.words('logs.impossible'), ...reasons.map(({ reason }) => run.words(reason))]);
   return reasons.length === 0 ? [] : [{ type: 'warning', text }];
 }

@@ -1,9 +1,10 @@
 import type { Dialect } from '../../../engine/contract/dialect';
-import type { Story } from '../../../engine/contract/story';
+import type { Past, Story } from '../../../engine/contract/story';
 import type { Timeouts } from '../../../engine/contract/timeouts';
 import { isShipped } from '../../../engine/kernel/code';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
 import { hasCutLink, type World } from '../../../engine/kernel/world';
+import { isFirstStart } from '../../../engine/story/is-first-start';
 import { resentClaims } from './resent';
 import { withRestored } from './restored';
 import { type Wait, waitSentences } from './wait';
@@ -34,7 +35,7 @@ export const withFaults = <P extends ProtocolTypes>(
   claims: (past) => [...withRestored(past, story.claims(past)), ...resentClaims(past, story, { repeats, questions })],
   waiting(past) {
     const { world } = past.head;
-    const wait = isShipped(past.setup) && hasFault(world) ? waitIn(world) : null;
+    const wait = isShipped(past.setup) && (hasFault(world) || isShortAtStart(past, story)) ? waitIn(world) : null;
     if (wait === null || wait.who.length === 0 || wait.awaited.length === 0) return null;
     // Only the protocol's own reason can say what such a quorum is, for example a row of a grid.
     const isUncounted = wait.wants === 'quorum' && wait.quorum === undefined;
@@ -50,3 +51,11 @@ export const withFaults = <P extends ProtocolTypes>(
 
 const hasFault = <P extends ProtocolTypes>(world: World<P>): boolean =>
   world.processes.some(({ status, incarnation }) => status !== 'up' && incarnation > 0) || hasCutLink(world);
+
+/** A process of a typed start that stays down has data, so it is missing like one that has crashed. */
+const isShortAtStart = <P extends ProtocolTypes>(past: Past<P>, story: Story<P>): boolean =>
+  past.setup.start === 'none' &&
+  past.steps.length > 0 &&
+  !isFirstStart(past, past.steps.length - 1) &&
+  past.head.world.processes.some(({ incarnation }) => incarnation === 0) &&
+  story.hasTypedDisks?.(past.head.world) === true;

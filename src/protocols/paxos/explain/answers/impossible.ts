@@ -2,7 +2,7 @@ import type { Impossibility } from '../../../../engine/contract/answers';
 import { type Held, heldByQuorum, type Instance } from './instance';
 import { say } from './say';
 
-/** A ballot has one value, and every ballot after a chosen one has the chosen value (P2b in Lamport 2001). */
+/** A ballot has one value unless it is fast, and every ballot after a chosen one has the chosen value (P2b in Lamport 2001). */
 export function impossibleIn(instance: Instance): readonly Impossibility[] {
   const { votes, slot } = instance;
   const conflict = (key: string, { ballot, value }: Held, holders: readonly Held[], rival: Held): Impossibility => ({
@@ -17,7 +17,8 @@ export function impossibleIn(instance: Instance): readonly Impossibility[] {
     }),
     cells: [...holders, rival].map(({ id }) => ({ process: id, slot: (slot ?? 1) - 1 })),
   });
-  for (const vote of votes) {
+  const { quorums } = instance.group;
+  for (const vote of votes.filter(({ ballot }) => quorums.type !== 'fast' || ballot > quorums.ballots)) {
     const rival = votes.find(({ ballot, value }) => ballot === vote.ballot && value !== vote.value);
     if (rival) return [conflict('twoValues', vote, [vote], rival)];
   }

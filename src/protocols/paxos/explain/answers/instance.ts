@@ -1,5 +1,6 @@
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import { type Group, isEnough } from '../../model/is-enough';
+import { quorumsIn } from '../../model/quorums';
 import type { Proposal } from '../../model/state';
 
 /** The newest proposal that an acceptor has accepted. */
@@ -36,7 +37,7 @@ export const heldByQuorum = ({ group, votes }: Instance): readonly Held[] =>
     .map(({ ballot, value }) => votes.filter((each) => each.ballot === ballot && each.value === value))
     .find((same) =>
       isEnough(
-        group,
+        { ...group, quorums: quorumsIn(group.quorums, same[0]?.ballot ?? 0) },
         'accept',
         same.map(({ id }) => id),
       ),

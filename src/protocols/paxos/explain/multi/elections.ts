@@ -6,6 +6,7 @@ import { nameIn } from '../../../../engine/kernel/world';
 import type { MultiPaxos } from '../../model/multi/state';
 import type { ClaimKind } from '../story/kinds';
 import { type Milestone, say } from '../story/parts';
+import { repairSince } from './first-disks';
 
 const replaces: readonly ClaimKind[] = ['leadsAll', 'givesUp', 'stepsDown', 'wantsToLead', 'slotChosen', 'slotKnown'];
 
@@ -21,6 +22,7 @@ export const elections: Elections<MultiPaxos> = {
       because: whyWon(past, earlier.slice(previous + 1), ballot),
     };
   },
+  repair: repairSince,
 };
 
 /** `election` has the milestones from the previous leader up to this one. */

@@ -63,6 +63,7 @@ import {
   stableOf,
 } from './cluster';
 import { elections } from './elections';
+import { beforeRun, whySlotDiffers } from './first-disks';
 import { logs } from './logs';
 import { lostValue, stepsDown } from './losses';
 import { receipts } from './receipts';
@@ -80,6 +81,7 @@ const plain: Story<MultiPaxos> = {
   claims,
   electionPart,
   elections,
+  hasTypedDisks: ({ setup }) => !beforeRun(setup).isBlank,
   keySentences: () => multiKeySentences,
   asides: ['givesUp', 'stepsDown', 'slotChosen', 'slotKnown', 'catchesUp', 'notLeader'],
   place,
@@ -315,7 +317,9 @@ function tell(past: MultiPast, reached: Milestone): Claim | null {
   const { quorums, acceptors, prepares, proposers } = past.setup.config;
   const values = { ...facts, name: nameIn(past, process), quorums: quorums.type };
   const context = contextOf(processOf(past.head.world, process));
-  if (context === null || facts.value === nothing) return null;
+  const differs = milestone === 'chosen' ? whySlotDiffers(past, reached) : null;
+  // A no-op is news only if it replaces a value.
+  if (context === null || (facts.value === nothing && differs === null)) return null;
   if (milestone === 'steppedDown') return stepsDown(past, reached, values);
   if (milestone === 'accepted') {
     const because = ifAllRulesHold(past, say('because.slotChosen', values));
@@ -326,6 +330,8 @@ function tell(past: MultiPast, reached: Milestone): Claim | null {
   if (milestone === 'chosen')
     return claimOf('slotKnown', process, values, {
       next: dies,
+      ...(differs && { because: differs, isKey: true }),
+      ...(facts.value === nothing && { says: say('claim.noOpKnown', values) }),
       ...(!doMeet(quorums, acceptors) && { because: say('because.smallQuorum') }),
     });
   // Without this claim, the page would repeat an older one.

@@ -18,7 +18,7 @@ import type { Paxos } from '../../model/state';
 import { writeRequest } from '../dialect/request-words';
 import { type Choice, chosenIn, contextOf, phaseOf } from '../group';
 import { hopelessPhase, inVain, isInVain } from '../in-vain';
-import { firstDisks } from './first-disks';
+import { firstDisks, whyBallotWasIgnored } from './first-disks';
 import { despiteLosses, had, lossBehind, toldLapse } from './forgotten';
 import type { Claim } from './kinds';
 import {
@@ -275,8 +275,13 @@ function prepares(past: PaxosPast, reached: Milestone, values: Facts): Claim {
 /** A proposer that learns the value while it backs off still begins its next ballot. */
 export function triesAgain(past: PaxosPast, reached: Milestone, values: Facts): Claim {
   const learned = contextOf(processOf(past.head.world, reached.process))?.learned ?? null;
-  const more = learned === null ? {} : { because: unusual(say('because.knowsAlready', { learned })) };
-  return claimOf('triesAgain', reached.process, { ...values, kind: whyAgain(past, reached) }, more);
+  const kind = whyAgain(past, reached);
+  const before = [...slice(past.milestones)].findLast(
+    (each) => each.milestone === 'prepared' && each.process === reached.process && each.step < reached.step,
+  );
+  const ignored = kind === 'silent' && before ? whyBallotWasIgnored(past.setup, Number(before.facts.ballot)) : null;
+  const because = learned === null ? ignored : unusual(say('because.knowsAlready', { learned }));
+  return claimOf('triesAgain', reached.process, { ...values, kind }, because ? { because } : {});
 }
 
 /** A reported value binds the proposer, even if it is its own. */

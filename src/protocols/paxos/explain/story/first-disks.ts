@@ -1,9 +1,22 @@
-import type { StorySentence } from '../../../../engine/contract/story';
-import type { Setup } from '../../../../engine/kernel/world';
+import type { Past, StorySentence } from '../../../../engine/contract/story';
+import { worldAt } from '../../../../engine/kernel/run';
+import { at, toArray } from '../../../../engine/kernel/vector';
+import { nameIn, processOf, type Setup } from '../../../../engine/kernel/world';
+import { beforeRunWith } from '../../../shared/before-run';
 import { unusual } from '../../../shared/key-sentences';
-import { textOf } from '../../model/ballots';
+import { newestOf, textOf } from '../../model/ballots';
+import { isEnough } from '../../model/is-enough';
+import { quorumsIn } from '../../model/quorums';
 import type { Paxos } from '../../model/state';
-import { say } from './parts';
+import { type Choice, contextOf, votesIn } from '../group';
+import { type Milestone, say } from './parts';
+
+export const beforeRun = beforeRunWith<Paxos>({
+  // A vote in ballot 0 needs no promise.
+  knownEra: ({ promised, accepted }) => Math.max(promised, accepted === null ? 0 : 1),
+  wonEra: ({ accepted }) => accepted?.ballot ?? 0,
+  isQuorum: ({ config }, ids) => isEnough(config, 'promise', ids),
+});
 
 /** More do not fit the line. */
 const mostProposals = 2;
@@ -21,3 +34,65 @@ export function firstDisks({ processes }: Setup<Paxos>): StorySentence | null {
   const hasOlder = texts.length > mostProposals;
   return texts.length === 0 ? null : unusual(say('because.firstDisks', { proposals, hasOlder }));
 }
+
+/**
+ * Whether a value may have been chosen before the run, although no quorum holds one proposal. A later vote for the same value can
+ * have replaced the one that counted.
+ */
+export function mayBeChosenBefore(setup: Setup<Paxos>): boolean {
+  const { idsWith } = beforeRun(setup);
+  const { config, processes } = setup;
+  return processes.some(
+    ({ stable: { accepted: vote } }) =>
+      vote !== null &&
+      isEnough(
+        { ...config, quorums: quorumsIn(config.quorums, vote.ballot) },
+        'accept',
+        idsWith(({ accepted }) => accepted?.value === vote.value && accepted.ballot >= vote.ballot),
+      ),
+  );
+}
+
+/** Why a ballot had to fail: an acceptor takes the Prepare for a ballot that it has promised for a duplicate. */
+export function whyBallotWasIgnored(setup: Setup<Paxos>, ballot: number): StorySentence | null {
+  const { idsWith, isBlank } = beforeRun(setup);
+  const willing = idsWith(({ promised }) => promised !== ballot);
+  return isBlank || isEnough(setup.config, 'promise', willing)
+    ? null
+    : unusual(say('because.promisedBefore', { old: ballot }));
+}
+
+/** Why a value was chosen in the run, as far as the first disks have decided that. */
+export function whyChosenOverFirstVotes(past: Past<Paxos>, chosen: Choice, wanted: string): StorySentence | null {
+  const first = [...votesIn(past)].filter(({ step }) => step === 0);
+  const own = newestOf(first.filter(({ value }) => value === chosen.value));
+  const lost = newestOf(first.filter(({ value }) => value !== chosen.value));
+  const proposed = toArray(past.milestones).find(
+    ({ milestone, facts, step }) => milestone === 'proposed' && facts.value === chosen.value && step <= chosen.step,
+  );
+  if (proposed === undefined) return null;
+  const values = { name: nameIn(past, proposed.process), value: chosen.value };
+  // After a fast ballot, a proposer can be free although its promises report values.
+  if (past.setup.config.quorums.type === 'fast')
+    return own && wanted !== chosen.value
+      ? say('result.older', { ...values, wanted, acceptor: nameIn(past, own.process) })
+      : null;
+  if (lost === null) return null;
+  const isFree =
+    at(past.steps, proposed.step)?.effects.some(
+      (effect) => effect.type === 'because' && effect.rule === 'value-is-free',
+    ) === true;
+  const rival = { ...values, other: lost.value, acceptor: nameIn(past, lost.process) };
+  if (!isFree && own !== null && own.ballot > lost.ballot) return say('result.higher', rival);
+  // Otherwise a newer proposal of the run can have beaten it.
+  return isFree || (own !== null && own.ballot === newestReported(past, proposed))
+    ? say('result.unreported', { ...rival, isFree })
+    : null;
+}
+
+/** The ballot of the newest vote in the promises from which a proposer has taken its value. */
+const newestReported = (past: Past<Paxos>, { process, step }: Milestone): number | undefined =>
+  newestOf(
+    contextOf(processOf(worldAt(past, step), process))?.proposer.promises.flatMap(({ accepted }) => accepted ?? []) ??
+      [],
+  )?.ballot;

@@ -6,8 +6,8 @@ import { actorOf, arrivalIn, newlyBroken, rewind, worldAt } from '../../../../en
 import type { Sentence } from '../../../../engine/kernel/sentence';
 import { at, last, slice } from '../../../../engine/kernel/vector';
 import { isRunning, nameIn, processOf, type Reached, type World } from '../../../../engine/kernel/world';
+import { isFirstStart } from '../../../../engine/story/is-first-start';
 import { actClaims } from '../../../shared/act-claims';
-import { isFirstStart } from '../../../shared/is-first-start';
 import { unusual } from '../../../shared/key-sentences';
 import { laneLabel } from '../../../shared/lane-label';
 import { about, alarm, claim, news } from '../../../shared/story';

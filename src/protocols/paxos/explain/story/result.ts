@@ -1,9 +1,11 @@
 import type { Result } from '../../../../engine/contract/result';
 import type { Claim, Past } from '../../../../engine/contract/story';
+import { isShipped } from '../../../../engine/kernel/code';
 import { last, toArray } from '../../../../engine/kernel/vector';
 import { nameIn } from '../../../../engine/kernel/world';
 import type { Paxos } from '../../model/state';
 import { chosenIn } from '../group';
+import { whyChosenOverFirstVotes } from './first-disks';
 import type { ClaimKind } from './kinds';
 import { ifAllRulesHold, say } from './parts';
 
@@ -27,6 +29,11 @@ export function result(past: Past<Paxos>, lastClaim: Claim): Result | null {
   // In a fast ballot, what the acceptors report comes with their votes.
   if (bound !== undefined && past.setup.config.quorums.type !== 'fast')
     return { says, because: say('result.reported', { ...bound.facts, name: nameIn(past, bound.process) }) };
+  const typed =
+    chosen.step < asked.step || !isShipped(past.setup)
+      ? null
+      : whyChosenOverFirstVotes(past, chosen, asked.request.value);
+  if (typed !== null) return { says, ...fate, because: typed };
   // The variants differ in how many message delays it takes to learn the value.
   const delays = lastClaim.kind === 'learned' ? lastClaim.because : null;
   return { says, ...fate, because: delays ?? ifAllRulesHold(past, say('because.learned', { value })) };

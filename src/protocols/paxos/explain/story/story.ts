@@ -14,6 +14,7 @@ import { buttons, nextValue, values } from './buttons';
 import { claims, offer } from './claims';
 import { face, ring } from './face';
 import { basicFields } from './fields';
+import { beforeRun, mayBeChosenBefore } from './first-disks';
 import { basicKeySentences } from './key-sentences';
 import { logs } from './logs';
 import { ballotToken, proposalToken, say, token } from './parts';
@@ -39,7 +40,9 @@ function ownerOf(ballot: number, { setup }: World<Paxos>): ProcessId | null {
 
 function outcome(past: Past<Paxos>): Sentence {
   const chosen = chosenIn(past);
-  return chosen === null ? say('outcome.none') : say('outcome.chosen', { value: chosen.value });
+  return chosen === null
+    ? say('outcome.none', mayBeChosenBefore(past.setup) ? { isUnknown: true } : {})
+    : say('outcome.chosen', { value: chosen.value });
 }
 
 /** The story of Paxos, with ballots as eras. */
@@ -64,6 +67,7 @@ export const plainStory: Story<Paxos> = {
     return proposing.length > 0 ? proposing : open;
   },
   standing: outcome,
+  hasTypedDisks: ({ setup }) => !beforeRun(setup).isBlank,
   result,
   period(world) {
     const ballots = world.processes.map((process) =>

@@ -5,6 +5,7 @@ import { unusual } from '../../../shared/key-sentences';
 import type { Paxos } from '../../model/state';
 import { chosenIn, contextOf } from '../group';
 import { hopelessPhase } from '../in-vain';
+import { mayBeChosenBefore } from './first-disks';
 import type { Claim } from './kinds';
 import { lostCount, say } from './parts';
 
@@ -22,7 +23,7 @@ export function withUnserved(past: Past<Paxos>, told: Claim): Claim {
         };
   }
   const count = lostCount(past, told);
-  if (count === 0 || chosenIn(past) !== null) return told;
+  if (count === 0 || chosenIn(past) !== null || mayBeChosenBefore(past.setup)) return told;
   const able = past.setup.config.proposers.find((id) => !hopelessPhase(world, id));
   const other = able === undefined ? 'none' : nameIn(past, able);
   return { ...told, because: unusual(say('because.nothingChosen', { count, other })) };

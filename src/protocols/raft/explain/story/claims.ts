@@ -4,7 +4,7 @@ import { rewind } from '../../../../engine/kernel/run';
 import type { Step } from '../../../../engine/kernel/trace';
 import { at, last } from '../../../../engine/kernel/vector';
 import type { World } from '../../../../engine/kernel/world';
-import { isFirstStart } from '../../../shared/is-first-start';
+import { isFirstStart } from '../../../../engine/story/is-first-start';
 import { about } from '../../../shared/story';
 import { lastIndex } from '../../model/log';
 import type { Raft } from '../../model/state';

@@ -89,6 +89,8 @@ export function keptVote({ past, step, world, actor }: Event, { from, votedFor }
   const [kept, now] = [start && worldAt(past, start.step), world].map(
     (each) => each && processOf(each, actor)?.disk.stable,
   );
+  // A first start follows no crash that the run knows of.
+  if (processOf(world, actor)?.incarnation === 1) return null;
   if (!kept || kept.term !== now?.term || kept.votedFor !== votedFor || votedFor === actor) return null;
   const [candidate, first] = [Number(from) as ProcessId, Number(votedFor) as ProcessId];
   const values = {

@@ -10,7 +10,7 @@ import { lastPosition } from '../../model/log';
 import { isVoter } from '../../model/members';
 import type { Raft } from '../../model/state';
 import { membersOf } from '../cluster';
-import { beforeRun, repairBetween } from './first-disks';
+import { beforeRun, repairSince } from './first-disks';
 import type { ClaimKind } from './kinds';
 import { areEnough } from './overview';
 import { say } from './say';
@@ -51,7 +51,7 @@ export const elections: Elections<Raft> = {
       absent: previous === undefined ? newerButDown(past, win) : null,
     };
   },
-  repair: repairBetween,
+  repair: repairSince,
 };
 
 /** At the first win of a run, all logs are still those of its start. */

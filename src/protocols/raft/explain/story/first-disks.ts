@@ -1,5 +1,6 @@
 import type { Past } from '../../../../engine/contract/story';
 import { erasesDisk } from '../../../../engine/kernel/act';
+import { worldAt } from '../../../../engine/kernel/run';
 import type { Sentence } from '../../../../engine/kernel/sentence';
 import { toArray } from '../../../../engine/kernel/vector';
 import { processOf, type World } from '../../../../engine/kernel/world';
@@ -38,10 +39,9 @@ export function whyOlderEntryGoes(
   return { because: say(isInDoubt ? 'because.maybeCommitted' : 'because.dropsOlder'), isInDoubt };
 }
 
-/** Who has lost entries that are older than the run, between two worlds. */
-export function repairBetween(earlier: () => World<Raft>, now: World<Raft>): Sentence | null {
-  if (beforeRun(now.setup).isBlank) return null;
-  const before = earlier();
+/** Who has lost entries that are older than the run, since a step. */
+export function repairSince(past: Past<Raft>, step: number): Sentence | null {
+  const [before, now] = [worldAt(past, step), past.head.world];
   const losses = now.setup.processes.flatMap(({ id, name, stable: { log: first } }) => {
     const lacksIn = (world: World<Raft>): number => {
       const { log } = stableOf(processOf(world, id) as Server);

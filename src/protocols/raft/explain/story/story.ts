@@ -13,6 +13,7 @@ import { claims } from './claims';
 import { elections } from './elections';
 import { face, isGone, ring, stoppedFace } from './face';
 import { fields } from './fields';
+import { beforeRun } from './first-disks';
 import { twoClusters } from './forced-list';
 import { electionPart, keySentences } from './key-sentences';
 import { logs } from './logs';
@@ -38,6 +39,7 @@ export const story: Story<Raft> = {
   fields,
   electionPart,
   elections,
+  hasTypedDisks: ({ setup }) => !beforeRun(setup).isBlank,
   harm(past) {
     const says = brokenClaim(past, toArray(past.violations))?.says;
     const present = twoClusters(past.head.world)?.says ?? (says && (says.isLasting ? says : asEarlier(says)));

@@ -5,8 +5,8 @@ import { actorOf, arrivalIn, newlyBroken, rewind, worldAt } from '../../../../en
 import type { Step } from '../../../../engine/kernel/trace';
 import { at } from '../../../../engine/kernel/vector';
 import { nameIn, processOf } from '../../../../engine/kernel/world';
+import { isFirstStart } from '../../../../engine/story/is-first-start';
 import { actClaims } from '../../../shared/act-claims';
-import { isFirstStart } from '../../../shared/is-first-start';
 import { linksAtOnce } from '../../../shared/links-at-once';
 import { about, alarm, claim, news } from '../../../shared/story';
 import { brokenClaim } from '../../../zookeeper/explain/story/broken-claim';

@@ -6,7 +6,7 @@ import { nameIn, type Process, processOf, type Running, type World } from '../..
 import { ringOf } from '../../../shared/ring';
 import { electionResult, elections } from '../../../zookeeper/explain/story/elections';
 import { ring as ensembleRing } from '../../../zookeeper/explain/story/face';
-import { repairBetween } from '../../../zookeeper/explain/story/first-disks';
+import { beforeRun, repairBetween } from '../../../zookeeper/explain/story/first-disks';
 import { logs } from '../../../zookeeper/explain/story/logs';
 import { story as ensemble } from '../../../zookeeper/explain/story/story';
 import type { ZooKeeper } from '../../../zookeeper/model/state';
@@ -36,12 +36,13 @@ export const story: Story<Service> = {
   ring,
   claims,
   electionPart,
+  hasTypedDisks: (world) => !beforeRun(serversIn(world).setup).isBlank,
   elections: {
     milestone: elections.milestone,
     withFate: elections.withFate ?? [],
     replaces: [...elections.replaces, 'serving', 'rejoins', 'connected.again'],
     result: (past, win) => electionResult(serversIn(worldAt(past, win.step)), win),
-    repair: (before, now) => repairBetween(() => serversIn(before()), serversIn(now)),
+    repair: (past, since) => repairBetween(serversIn(worldAt(past, since)), serversIn(past.head.world)),
   },
   keySentences,
   changedVoteCause: (process, before, after) =>

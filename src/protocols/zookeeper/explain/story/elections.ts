@@ -32,7 +32,7 @@ export const elections: Elections<ZooKeeper> = {
   replaces,
   withFate: ['survives', 'lost'] satisfies ClaimKind[],
   result: (past, win) => electionResult(worldAt(past, win.step), win),
-  repair: repairBetween,
+  repair: (past, since) => repairBetween(worldAt(past, since), past.head.world),
 };
 
 /** `world` is the one in which the winner begins to serve. */

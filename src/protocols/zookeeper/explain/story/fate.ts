@@ -11,6 +11,7 @@ import type { ZooKeeper } from '../../model/state';
 import { epochOf, shortZxid } from '../../model/zxid';
 import { logOf } from '../ensemble';
 import { survivors } from './committed';
+import { ageOf } from './first-disks';
 import { hasWrite, type Lead, overviewOf } from './overview';
 import { surprise } from './say';
 import { commitsBefore } from './was-committed';
@@ -44,7 +45,13 @@ export function fateOfWrites(
   const wasCommitted = commitsBefore(past, step);
   const isOpen = ({ zxid }: Transaction): boolean => wasCommitted(zxid) === 'no';
   const told = (kind: 'survives' | 'lost', writes: readonly Transaction[]) => {
-    const values = { name: nameIn(before, id), count: writes.length, zxid: shortZxid((writes[0] as Transaction).zxid) };
+    const { zxid } = writes[0] as Transaction;
+    const values = {
+      name: nameIn(before, id),
+      count: writes.length,
+      zxid: shortZxid(zxid),
+      ...ageOf(past.setup, zxid),
+    };
     return { kind, values };
   };
   const { length } = overviewOf(before).committed;

@@ -2,13 +2,14 @@ import type { Absent } from '../../../../engine/contract/elections';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import type { Sentence } from '../../../../engine/kernel/sentence';
 import { at, last } from '../../../../engine/kernel/vector';
-import { isRunning, processOf, type World } from '../../../../engine/kernel/world';
+import { isRunning, processOf, type Setup, type World } from '../../../../engine/kernel/world';
 import { beforeRunWith } from '../../../shared/before-run';
 import { isQuorum } from '../../model/quorum-verifier';
 import type { Stable, ZooKeeper } from '../../model/state';
 import { noZxid, shortZxid, type Zxid } from '../../model/zxid';
 import { contextOf, logOf, type Server } from '../ensemble';
 import { compareLogs, sharedLength } from './committed';
+import { hasWrite } from './overview';
 import { say } from './say';
 
 export const beforeRun = beforeRunWith<ZooKeeper>({
@@ -20,6 +21,10 @@ export const beforeRun = beforeRunWith<ZooKeeper>({
       config.voters.filter((id) => ids.includes(id)),
     ),
 });
+
+/** Marks the sentence about a write that is older than the run. Nothing is known about its client. */
+export const ageOf = (setup: Setup<ZooKeeper>, zxid: Zxid): { readonly isOlder?: true } =>
+  beforeRun(setup).idsWith(({ history }) => hasWrite(history, zxid)).length > 0 ? { isOlder: true } : {};
 
 /** The voter that would have won the first election of a run, but is down. */
 export function newerButDown(world: World<ZooKeeper>, winner: ProcessId): Absent | null {
@@ -37,12 +42,10 @@ export function newerButDown(world: World<ZooKeeper>, winner: ProcessId): Absent
   return { process: best.id, newer: endOf(best.disk.stable) > endOf(own.disk.stable) ? 'log' : 'epoch' };
 }
 
-const endOf = ({ history }: Stable): Zxid => last(history)?.zxid ?? noZxid;
+export const endOf = ({ history }: Stable): Zxid => last(history)?.zxid ?? noZxid;
 
 /** Who has lost writes that are older than the run, between two worlds. */
-export function repairBetween(earlier: () => World<ZooKeeper>, now: World<ZooKeeper>): Sentence | null {
-  if (beforeRun(now.setup).isBlank) return null;
-  const before = earlier();
+export function repairBetween(before: World<ZooKeeper>, now: World<ZooKeeper>): Sentence | null {
   const losses = now.setup.processes.flatMap(({ id, name, stable: { history } }) => {
     const [had = 0, kept = 0] = [before, now].map((world) =>
       sharedLength(history, logOf(processOf(world, id) as Server)),

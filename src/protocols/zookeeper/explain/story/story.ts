@@ -8,6 +8,7 @@ import { changedVoteCause } from './changed-vote';
 import { elections } from './elections';
 import { face, ring } from './face';
 import { fields } from './fields';
+import { beforeRun } from './first-disks';
 import { claimsWithJoins } from './join-claims';
 import { electionPart, keySentences } from './key-sentences';
 import { logs } from './logs';
@@ -31,6 +32,7 @@ export const story: Story<ZooKeeper> = {
   claims: claimsWithJoins,
   electionPart,
   elections,
+  hasTypedDisks: ({ setup }) => !beforeRun(setup).isBlank,
   keySentences,
   asides: ['committed', 'silent', 'stranded', 'noticed', 'disconnects', 'stepsDown', 'givesUp', 'notServing'],
   changedVoteCause,

@@ -17,6 +17,7 @@ import { counterOf, epochOf, noZxid, shortZxid, type Zxid } from '../../model/zx
 import { contextOf, leaderKnownTo, logOf, placeOf, type Server } from '../ensemble';
 import { reportsWholeLog, restingOn, wholeLog } from './basis';
 import { sharedLength } from './committed';
+import { ageOf } from './first-disks';
 import { hasKeptWrite } from './kept-write';
 import type { Claim } from './kinds';
 import { findWrite, hasWrite, isFirst, isOpen, type Lead, overviewOf } from './overview';
@@ -245,7 +246,7 @@ function tell(past: Past<ZooKeeper>, lead: Lead, handler: LearnerHandler): Claim
   const zxid = shortZxid(way === 'missing' ? first : lastZxid);
   const drops = mustDrop(lead, handler);
   const lost = drops ? dropped(past, lead, handler) : null;
-  const range = lost && { count: lost.count, first: shortZxid(lost.first) };
+  const range = lost && { count: lost.count, first: shortZxid(lost.first), ...ageOf(past.setup, lost.first) };
   // Many servers can lack the same writes. If the sentence named or counted them, it would be news again for each one.
   const values = way === 'missing' ? { name, zxid, count } : { name, learner, zxid, ...range };
   const log = contextOf(processOf(world, sid))?.stable.history;

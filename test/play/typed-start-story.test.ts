@@ -1,0 +1,169 @@
+import { describe, expect, it } from 'vitest';
+import { entries } from '../../src/cli/entries';
+import { impossibleStart } from '../../src/engine/contract/answers';
+import { createTranslator } from '../../src/engine/i18n/translator';
+import { conclusionOf } from '../../src/engine/narration/conclusion';
+import { saidIn } from '../../src/protocols/shared/test/said';
+import { scriptOf } from '../../src/protocols/shared/test/script';
+
+const t = createTranslator('en');
+const textOf = ({ says, because }) => `${t(says)} | ${because ? t(because) : ''}`;
+
+/** Semicolons separate the lines. */
+function told(setup, disks, commands) {
+  const { trace, claims } = saidIn(
+    `${setup}; disks: {${disks}}`.replaceAll('; ', '\n'),
+    commands.replaceAll('; ', '\n'),
+  );
+  const entry = entries.find(({ protocol }) => protocol.id === trace.setup.protocol);
+  return { story: claims.map(textOf), conclusion: textOf(conclusionOf(trace, entry, 'en')) };
+}
+
+const raft = 'protocol: raft; servers: 3';
+const zookeeper = 'servers: 3';
+const paxos = 'protocol: paxos; acceptors: 3';
+const logs = (term, ...all) => all.map((log, i) => `S${i + 1}: {term: ${term}, log: [${log}]}`).join(', ');
+const vote = (ballot, value) => `{ballot: ${ballot}, value: ${value}}`;
+const timeOut = 'run 1ms; timer S3 electionTimeout in 0ms; run settled';
+
+describe('the conclusion of a typed start', () => {
+  it.each([
+    [
+      'does not call an earlier term failed',
+      raft,
+      logs(5, '3', '3', '3'),
+      timeOut,
+      'S3 leads term 6. | S3 won because it timed out first.',
+    ],
+    [
+      'names the leader before the repair',
+      raft,
+      logs(8, '5, 6, 7', '5, 8', '5, 8'),
+      timeOut,
+      'S3 leads term 9. | S3 won because it timed out first. S1 has dropped two conflicting entries.',
+    ],
+    [
+      'keeps the reason after a late start',
+      `${raft}; start: none`,
+      logs(3, '1', '1, 3', '1, 3'),
+      `start S2 S3; ${timeOut}; start S1; run settled`,
+      'S3 leads term 4. | S3 won because it timed out first.',
+    ],
+    [
+      'names a newer log that is down in Raft',
+      `${raft}; start: none`,
+      logs(1, '1, 1', '1', '1'),
+      `start S2 S3; ${timeOut}`,
+      'S3 leads term 2. | S3 won because it timed out first. S1 had a newer log but was down.',
+    ],
+    [
+      'names it in ZooKeeper',
+      `${zookeeper}; start: none`,
+      'S1: {log: [1.1..1.2]}, S2: {log: [1.1]}, S3: {log: [1.1]}',
+      'start S2 S3; run settled',
+      'S1 had a newer log but was down.',
+    ],
+    [
+      'says that an epoch counts first',
+      zookeeper,
+      'S1: {log: [1.1..1.2]}, S2: {currentEpoch: 2, log: [1.1]}, S3: {currentEpoch: 2, log: [1.1]}',
+      'run settled',
+      'S3 leads epoch 3. | S1 had a newer zxid, but the epoch counts first. S1 has dropped write 1.2.',
+    ],
+    [
+      'says who is waited for',
+      `${raft}; start: none`,
+      logs(1, '1', '1', '1'),
+      'start S1; run settled',
+      'one of S2 and S3',
+    ],
+    [
+      'says that no promise reported a value',
+      paxos,
+      `A1: {accepted: ${vote(1, 'x')}}`,
+      'run 1ms; crash A1; P2 propose y; run settled',
+      'y is chosen. | A1 had accepted x, but no promise reported it. So P2 was free to propose y.',
+    ],
+    [
+      'leaves open whether a value was chosen',
+      paxos,
+      `A1: {accepted: ${vote(1, 'x')}}, A2: {accepted: ${vote(2, 'x')}}, A3: {promised: 2}`,
+      'run 1ms; crash A3; run settled',
+      'The disks do not show whether a value is chosen.',
+    ],
+  ])('%s', (_, setup, disks, commands, expected) =>
+    expect(told(setup, disks, commands).conclusion).toContain(expected),
+  );
+});
+
+describe('the story of a typed start', () => {
+  it('opens with the servers that stay down', () => {
+    const openingAfter = (commands) => told(`${raft}; start: none`, logs(1, '1', '1', '1'), commands).story[0];
+    expect(openingAfter('start S2 S3; run settled; start S1')).toContain('| S1 stays down at first.');
+    expect(openingAfter('start S1 S2 S3; run settled')).not.toContain('down');
+  });
+
+  it('says nothing about the clients of older entries', () => {
+    const { story } = told(raft, logs(8, '5, 6, 7', '5, 8', '5, 8'), timeOut);
+    const dropped = told(
+      zookeeper,
+      'S1: {log: [1.1..1.2]}, S2: {currentEpoch: 2, log: [1.1]}, S3: {currentEpoch: 2, log: [1.1]}',
+      'run settled',
+    ).story;
+    for (const lines of [story, dropped]) {
+      expect(lines.join()).toContain('never committed, because a leader has all committed');
+      expect(lines.join()).not.toContain('No client');
+    }
+  });
+
+  it('says why a proposer gets no answer to a ballot that was promised before', () =>
+    expect(
+      told(paxos, 'A1: {promised: 1}, A2: {promised: 1}', 'run 1ms; P1 propose x; run settled').story.join(),
+    ).toContain('had promised ballot 1 before this run'));
+
+  it('explains each slot in which a value has lost', () => {
+    const disks = [
+      `S1: {promised: 2, accepted: {1: ${vote(1, 'a')}, 2: ${vote(1, 'b')}}}`,
+      `S2: {promised: 2, accepted: {1: ${vote(2, 'c')}, 4: ${vote(1, 'f')}}}`,
+      `S3: {promised: 2, accepted: {2: ${vote(2, 'd')}, 3: ${vote(1, 'e')}, 4: ${vote(1, 'f')}}}`,
+    ].join(', ');
+    const { story, conclusion } = told(
+      'protocol: multi-paxos; servers: 3; start: none',
+      disks,
+      'start S1 S2; run 1ms; timer S1 silence in 0ms; run settled',
+    );
+    expect(story).toEqual(
+      expect.arrayContaining([
+        'S1 knows that c is chosen in slot 1. | S1 had accepted a in ballot 1, but a promise reported c with a higher ballot.',
+        'S1 knows that b is chosen in slot 2. | S3 had accepted d in ballot 2, but no promise reported it.',
+        'S1 knows that a no-op (-) is chosen in slot 3. | S3 had accepted e in ballot 1, but no promise reported it.',
+      ]),
+    );
+    expect(conclusion).toContain('In three slots, an accepted value was not chosen.');
+  });
+});
+
+describe('the warning about a typed start', () => {
+  async function warningsOf(setup, disks) {
+    const { entry, setup: read } = scriptOf(`---\n${setup}; disks: {${disks}}\n---\n`.replaceAll('; ', '\n'), entries);
+    return impossibleStart(entry, await entry.answers?.(), read).map(({ reason }) => reason.id.split('.').at(-1));
+  }
+  const fast = 'protocol: fast-paxos; acceptors: 4';
+  const votes = (...all) => all.map((each, i) => `A${i + 1}: {accepted: ${vote(...each.split(':'))}}`).join(', ');
+  const zk = (...all) =>
+    all.map(([epoch, log], i) => `S${i + 1}: {currentEpoch: ${epoch}, acceptedEpoch: 9, log: [${log}]}`).join(', ');
+
+  it.each([
+    [raft, 'S1: {log: [1, 1, 2]}, S2: {log: [1]}, S3: {log: [1]}', ['wonAgain']],
+    [raft, 'S1: {log: [1, 1, 2]}, S2: {term: 2, log: [1]}, S3: {log: [1]}', ['wonAgain']],
+    [raft, 'S1: {log: [1, 1, 2], votedFor: S1}, S2: {term: 2, votedFor: S1, log: [1]}, S3: {log: [1]}', []],
+    [zookeeper, 'S1: {log: [1.1, 2.1]}, S2: {log: [1.1]}, S3: {log: [1.1]}', ['wonAgain']],
+    [`${zookeeper}; clients: 1`, 'S1: {log: [1.1, 2.1]}, S2: {log: [1.1]}, S3: {log: [1.1]}', ['wonAgain']],
+    [zookeeper, zk([1, '1.1'], [4, '1.1, 2.1'], [3, '1.1, 3.1']), ['otherBase']],
+    [zookeeper, zk([1, '1.1, 1.2'], [0, ''], [2, '1.1, 2.1']), ['leftBehind']],
+    [zookeeper, zk([1, '1.1, 1.2'], [1, '1.1, 1.2'], [2, '1.1']), ['unwinnable']],
+    [zookeeper, zk([1, '1.1, 1.2'], [1, '1.1'], [2, '1.1']), []],
+    [fast, votes('1:x', '1:x', '1:x', '2:y'), ['afterChosen']],
+    [fast, votes('1:x', '1:x', '1:y', '2:y'), []],
+  ])('%s with %s is %j', async (setup, disks, expected) => expect(await warningsOf(setup, disks)).toEqual(expected));
+});
