@@ -121,6 +121,16 @@ describe('the story of a typed start', () => {
       told(paxos, 'A1: {promised: 1}, A2: {promised: 1}', 'run 1ms; P1 propose x; run settled').story.join(),
     ).toContain('had promised ballot 1 before this run'));
 
+  it('does not say that a forced server has all confirmed writes if it lacks older entries', () => {
+    const { story } = told(
+      `${raft}; start: none`,
+      logs(1, '1', '1, 1', '1, 1'),
+      'start S1 with voters S1; run settled',
+    );
+    expect(story.join()).not.toMatch(/lacks no confirmed|has them all/);
+    expect(story.join()).toContain('lacks entries from before this run');
+  });
+
   it('explains each slot in which a value has lost', () => {
     const disks = [
       `S1: {promised: 2, accepted: {1: ${vote(1, 'a')}, 2: ${vote(1, 'b')}}}`,

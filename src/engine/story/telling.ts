@@ -1,4 +1,5 @@
 import { isEventful } from '../contract/is-eventful';
+import { isFirstStart } from '../contract/is-first-start';
 import type { Invitation } from '../contract/key-sentences';
 import type { Claim, Past, PeriodName, Place, Story, Tally, Token } from '../contract/story';
 import { arrivesDelayed } from '../kernel/arrives-delayed';
@@ -14,7 +15,6 @@ import { cachedStep } from '../kernel/world-cache';
 import { choiceClaim } from './choice-claim';
 import { withDownAtStart } from './down-at-start';
 import { latestTimeout } from './failed-rounds';
-import { isFirstStart } from './is-first-start';
 import { type Speech, silence, speak } from './speech';
 import { type Fold, withTimeoutCause } from './timeout-claims';
 import { tellWaiting, type WaitStatus } from './waiting';

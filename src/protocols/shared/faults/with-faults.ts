@@ -1,10 +1,10 @@
 import type { Dialect } from '../../../engine/contract/dialect';
+import { isFirstStart } from '../../../engine/contract/is-first-start';
 import type { Past, Story } from '../../../engine/contract/story';
 import type { Timeouts } from '../../../engine/contract/timeouts';
 import { isShipped } from '../../../engine/kernel/code';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
 import { hasCutLink, type World } from '../../../engine/kernel/world';
-import { isFirstStart } from '../../../engine/story/is-first-start';
 import { resentClaims } from './resent';
 import { withRestored } from './restored';
 import { type Wait, waitSentences } from './wait';

@@ -17,8 +17,9 @@ describe('the reason for a win in ZooKeeper', () => {
     ['S1 has the log of the winner', [long, short, long], { tie: { name: 'S3', rival: 'S1' } }],
     ['S2 and S1 have the log of the winner', [long, long, short, long], { tie: { name: 'S4', rival: 'S2' } }],
     ['only an epoch is older', [short, ['1.1', 2], ['1.1', 2]], { tie: { name: 'S3', rival: 'S2' } }],
-    ['one epoch is the newest', [['1.1', 2], long, long], { epoch: { name: 'S1' } }],
-    ['an older epoch has the largest zxid', [['1.2', 2], ['1.1', 2], longest], null],
+    ['one epoch is the newest', [['1.2', 2], long, long], { epoch: { name: 'S1' } }],
+    ['the newest epoch has the shortest log', [['1.1', 2], long, long], { epochFirst: { rival: 'S2' } }],
+    ['an older epoch has the largest zxid', [['1.2', 2], ['1.1', 2], longest], { epochFirst: { rival: 'S3' } }],
   ])('compares it with the second best vote if %s', (_, disks, expected) => expect(reason(disks)).toEqual(expected));
 
   it('leaves out a server that is down', () =>

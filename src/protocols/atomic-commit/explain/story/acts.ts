@@ -1,3 +1,4 @@
+import { isFirstStart } from '../../../../engine/contract/is-first-start';
 import type { Intervention } from '../../../../engine/kernel/act';
 import type { ProcessId, StepIndex } from '../../../../engine/kernel/ids';
 import { inFlight } from '../../../../engine/kernel/intervene';
@@ -6,7 +7,6 @@ import { arrivalIn, rewind, worldAt } from '../../../../engine/kernel/run';
 import type { Sentence } from '../../../../engine/kernel/sentence';
 import { at, last, slice } from '../../../../engine/kernel/vector';
 import { nameIn, processOf } from '../../../../engine/kernel/world';
-import { isFirstStart } from '../../../../engine/story/is-first-start';
 import { actClaims } from '../../../shared/act-claims';
 import { toldLoss } from '../../../shared/forgotten';
 import { linksAtOnce, namesOf } from '../../../shared/links-at-once';

@@ -1,4 +1,5 @@
 import type { Finding } from '../../../../engine/contract/describe';
+import { isFirstStart } from '../../../../engine/contract/is-first-start';
 import type { Era, Past, Place, Tally, Token } from '../../../../engine/contract/story';
 import type { ProcessId, StepIndex } from '../../../../engine/kernel/ids';
 import type { Facts, ProtocolTypes } from '../../../../engine/kernel/protocol';
@@ -6,7 +7,6 @@ import { actorOf, arrivalIn, newlyBroken, rewind, worldAt } from '../../../../en
 import type { Sentence } from '../../../../engine/kernel/sentence';
 import { at, last, slice } from '../../../../engine/kernel/vector';
 import { isRunning, nameIn, processOf, type Reached, type World } from '../../../../engine/kernel/world';
-import { isFirstStart } from '../../../../engine/story/is-first-start';
 import { actClaims } from '../../../shared/act-claims';
 import { unusual } from '../../../shared/key-sentences';
 import { laneLabel } from '../../../shared/lane-label';

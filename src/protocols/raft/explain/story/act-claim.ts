@@ -1,3 +1,4 @@
+import { isFirstStart } from '../../../../engine/contract/is-first-start';
 import type { Past, StorySentence } from '../../../../engine/contract/story';
 import type { Act } from '../../../../engine/kernel/act';
 import type { ProcessId, StepIndex } from '../../../../engine/kernel/ids';
@@ -6,7 +7,6 @@ import { rewind, worldAt } from '../../../../engine/kernel/run';
 import type { Step } from '../../../../engine/kernel/trace';
 import { slice } from '../../../../engine/kernel/vector';
 import { isRunning, nameIn, type ProcessSetup, processOf, type World } from '../../../../engine/kernel/world';
-import { isFirstStart } from '../../../../engine/story/is-first-start';
 import { actClaims } from '../../../shared/act-claims';
 import { toldLoss } from '../../../shared/forgotten';
 import { unusual } from '../../../shared/key-sentences';

@@ -1,10 +1,10 @@
 import { isEventful } from '../../../../engine/contract/is-eventful';
+import { isFirstStart } from '../../../../engine/contract/is-first-start';
 import type { Past } from '../../../../engine/contract/story';
 import { rewind } from '../../../../engine/kernel/run';
 import type { Step } from '../../../../engine/kernel/trace';
 import { at, last } from '../../../../engine/kernel/vector';
 import type { World } from '../../../../engine/kernel/world';
-import { isFirstStart } from '../../../../engine/story/is-first-start';
 import { about } from '../../../shared/story';
 import { lastIndex } from '../../model/log';
 import type { Raft } from '../../model/state';

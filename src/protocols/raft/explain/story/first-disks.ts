@@ -39,6 +39,12 @@ export function whyOlderEntryGoes(
   return { because: say(isInDoubt ? 'because.maybeCommitted' : 'because.dropsOlder'), isInDoubt };
 }
 
+/** Whether a log lacks an entry with which the run began. Nobody knows whether that was confirmed to a client. */
+export const lacksOlderEntry = ({ setup }: Past<Raft>, log: Log): boolean =>
+  beforeRun(setup).idsWith(
+    ({ log: first }) => lastIndex(first) > log.base.index && !agreeAt(first, log, lastIndex(first)),
+  ).length > 0;
+
 /** Who has lost entries that are older than the run, since a step. */
 export function repairSince(past: Past<Raft>, step: number): Sentence | null {
   const [before, now] = [worldAt(past, step), past.head.world];

@@ -16,6 +16,7 @@ import type { Raft } from '../../model/state';
 import { contextOf, leaders, membersOf, type Server, stableOf, termOf } from '../cluster';
 import { entryName } from './entry-name';
 import type { Event } from './event';
+import { lacksOlderEntry } from './first-disks';
 import type { Claim } from './kinds';
 import { areEnough, areLinked, haveSameVoters, reachedBy } from './overview';
 import { claimOf, say, saying } from './say';
@@ -48,7 +49,12 @@ function lackedBy(past: Past<Raft>, world: World<Raft>, id: ProcessId): Facts {
     const isKept = !place || place.index <= log.base.index || hasEntry(log, { ...place, command: request });
     return isKept ? [] : [String(entryName(request, place.term).entry)];
   });
-  return { lacks: names.length, first: names[0] ?? '', entry: names.at(-1) ?? '' };
+  return {
+    lacks: names.length,
+    first: names[0] ?? '',
+    entry: names.at(-1) ?? '',
+    ...(lacksOlderEntry(past, log) && { lacksOlder: true }),
+  };
 }
 
 /** The act, and what the operator has risked with it. */
@@ -72,7 +78,9 @@ export function goesOn({ past, world, actor }: Event, index: number): Claim | nu
   );
   if (!haveSameVoters(before.members, now.members) || others.length === 0) return null;
   const lacked = lackedBy(past, world, actor);
-  const because = unusual(lacked.lacks === 0 ? say('because.goesOn') : say('because.forced', lacked));
+  const because = unusual(
+    lacked.lacks === 0 ? say('because.goesOn', lacked.lacksOlder ? lacked : {}) : say('because.forced', lacked),
+  );
   const more = { because, about: about(actor), isKey: true, next: ifReturn(world, listed, others) };
   return claimOf('goesOn', actor, { name: nameIn(world, actor) }, more);
 }

@@ -61,7 +61,7 @@ describe('the story of Raft', () => {
   });
 
   it.each([
-    ['{term: 1, log: [1]}', 'drops'],
+    ['{term: 1, log: [1]}', 'dropsOlder'],
     // This disk may have replaced one that had confirmed the entries.
     ['{}', 'maybeCommitted'],
   ])('calls dropped entries uncommitted only if the first disks prove it: %s', (disk, reason) => {
@@ -70,6 +70,6 @@ describe('the story of Raft', () => {
       `protocol: raft\nservers: 3\nstart: none\n${disks}`,
       'start S2 S3\nrun settled\nstart S1\nrun 1s',
     );
-    expect(reasons.filter((each) => each === 'drops' || each === 'maybeCommitted')).toEqual([reason]);
+    expect(reasons.filter((each) => ['drops', 'dropsOlder', 'maybeCommitted'].includes(each))).toEqual([reason]);
   });
 });

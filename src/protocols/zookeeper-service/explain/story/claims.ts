@@ -1,3 +1,4 @@
+import { isFirstStart } from '../../../../engine/contract/is-first-start';
 import type { Past } from '../../../../engine/contract/story';
 import type { Act } from '../../../../engine/kernel/act';
 import type { ProcessId } from '../../../../engine/kernel/ids';
@@ -5,7 +6,6 @@ import { actorOf, arrivalIn, newlyBroken, rewind, worldAt } from '../../../../en
 import type { Step } from '../../../../engine/kernel/trace';
 import { at } from '../../../../engine/kernel/vector';
 import { nameIn, processOf } from '../../../../engine/kernel/world';
-import { isFirstStart } from '../../../../engine/story/is-first-start';
 import { actClaims } from '../../../shared/act-claims';
 import { linksAtOnce } from '../../../shared/links-at-once';
 import { about, alarm, claim, news } from '../../../shared/story';

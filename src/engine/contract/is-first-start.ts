@@ -1,6 +1,6 @@
-import type { Past } from '../contract/story';
 import type { ProtocolTypes } from '../kernel/protocol';
 import { at } from '../kernel/vector';
+import type { Past } from './story';
 
 /** Whether this step and all earlier ones only start processes. Like the boots of `start: all`, they are no news. */
 export function isFirstStart<P extends ProtocolTypes>({ steps }: Pick<Past<P>, 'steps'>, step: number): boolean {
