@@ -85,6 +85,13 @@ describe('the conclusion of a typed start', () => {
       'y is chosen. | A1 had accepted x, but no promise reported it. So P2 was free to propose y.',
     ],
     [
+      'says so in Fast Paxos',
+      'protocol: fast-paxos; acceptors: 4; start: none',
+      `A4: {accepted: ${vote(1, 'x')}}, A1: {promised: 1}, A2: {promised: 1}, A3: {promised: 1}`,
+      'start A1 A2 A3 P1 P2 L1; run 1ms; P2 propose y; run settled',
+      'A4 had accepted x, but no promise reported it.',
+    ],
+    [
       'leaves open whether a value was chosen',
       paxos,
       `A1: {accepted: ${vote(1, 'x')}}, A2: {accepted: ${vote(2, 'x')}}, A3: {promised: 2}`,

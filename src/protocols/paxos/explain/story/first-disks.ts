@@ -72,16 +72,15 @@ export function whyChosenOverFirstVotes(past: Past<Paxos>, chosen: Choice, wante
   );
   if (proposed === undefined) return null;
   const values = { name: nameIn(past, proposed.process), value: chosen.value };
-  // After a fast ballot, a proposer can be free although its promises report values.
-  if (past.setup.config.quorums.type === 'fast')
-    return own && wanted !== chosen.value
-      ? say('result.older', { ...values, wanted, acceptor: nameIn(past, own.process) })
-      : null;
-  if (lost === null) return null;
-  const isFree =
-    at(past.steps, proposed.step)?.effects.some(
-      (effect) => effect.type === 'because' && effect.rule === 'value-is-free',
-    ) === true;
+  const isFast = past.setup.config.quorums.type === 'fast';
+  if (isFast && own !== null && wanted !== chosen.value)
+    return say('result.older', { ...values, wanted, acceptor: nameIn(past, own.process) });
+  // After a fast ballot, a proposer can be free although it has heard of votes.
+  const isFree = (at(past.steps, proposed.step)?.effects ?? []).some(
+    (effect) =>
+      effect.type === 'because' && effect.rule === 'value-is-free' && [effect.facts.votes ?? []].flat().length === 0,
+  );
+  if (lost === null || (isFast && !isFree)) return null;
   const rival = { ...values, other: lost.value, acceptor: nameIn(past, lost.process) };
   if (!isFree && own !== null && own.ballot > lost.ballot) return say('result.higher', rival);
   // Otherwise a newer proposal of the run can have beaten it.
