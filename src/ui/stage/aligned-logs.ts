@@ -1,6 +1,15 @@
 import { type Cell, isToken } from '../../engine/contract/story';
 import { textWidth } from '../../engine/text/text-width';
-import { type AlignedLog, type CellRow, cellsIn, columnsOf, hasTermLabels, type Log, linedUp } from './card-cells';
+import {
+  type AlignedLog,
+  type CellRow,
+  cellsIn,
+  columnsOf,
+  hasTermLabels,
+  type Log,
+  linedUp,
+  type RowCell,
+} from './card-cells';
 import { diskRoom, namedCells } from './card-disk';
 import type { CardProps } from './card-props';
 
@@ -39,7 +48,7 @@ function onWideCards(cards: readonly LogCard[], first: LogCard): readonly CellRo
     room,
     height,
   );
-  const named = linedUp(namedAlike(cards), room, height);
+  const named = linedUp(namedAlike(cards, namedCells), room, height);
   // The name of an entry must not push out the entry itself, the one before it, or the end of another log.
   const costsTooMuch = cards.some((card, i) => {
     const [short, long] = [plain[i] as CellRow, named[i] as CellRow];
@@ -47,13 +56,29 @@ function onWideCards(cards: readonly LogCard[], first: LogCard): readonly CellRo
     const needed = [slot, slot - 1, card.place.cells.at(-1)?.slot];
     return long.width > room || needed.some((each) => hides(long, card, each) && !hides(short, card, each));
   });
-  return costsTooMuch ? plain : named;
+  if (costsTooMuch) return plain;
+  // Next to a write that the sentence names, a second one would distract.
+  if (cards.some((card) => namedCells(card).some(isSpelledWrite))) return named;
+  const withNewest = linedUp(namedAlike(cards, withNewestWrite), room, height);
+  const hasRoom = withNewest.every(
+    ({ width, places }, i) => width <= room && places.length === named[i]?.places.length,
+  );
+  return hasRoom ? withNewest : named;
+}
+
+const isSpelledWrite = ({ writes, label, era }: Cell): boolean => writes !== undefined && label !== String(era);
+
+/** If the last write shrank to its term when the sentence moves on, it would seem to be lost. */
+function withNewestWrite(card: LogCard): readonly RowCell[] {
+  const cells = namedCells(card);
+  const newest = cells.findLast(({ writes }) => writes !== undefined);
+  return cells.map((cell) => (cell === newest && cell.called ? { ...cell, label: card.words(cell.called) } : cell));
 }
 
 /** If one card spells out an entry, all do. Otherwise equal logs would seem to differ. */
-function namedAlike(cards: readonly LogCard[]): readonly Log[] {
+function namedAlike(cards: readonly LogCard[], cellsOf: (card: LogCard) => readonly RowCell[]): readonly Log[] {
   const keyOf = ({ slot, era, writes }: Cell): string => `${slot} ${era} ${writes}`;
-  const logs = cards.map((card) => ({ cells: namedCells(card), earlier: card.place.earlier }));
+  const logs = cards.map((card) => ({ cells: cellsOf(card), earlier: card.place.earlier }));
   const spelled = logs.flatMap(({ cells }) => cells.filter(({ label, era }) => label !== String(era)));
   const names = new Map(spelled.map((cell) => [keyOf(cell), cell.label]));
   return logs.map(({ cells, earlier }) => ({

@@ -204,7 +204,17 @@ it.each([
   ['a note', '', 'note "Look. All have x = 1."', 5],
   ['no text', 'summary: "All have x = 10, and max = 1."\n', '', 0],
 ])('spells out a committed write that %s names', (_, summary, note, count) => {
-  const commands = `run settled\nleader set x 1\nrun settled\n${note || 'note "That is all."'}`;
+  const commands = `run settled\nleader set x 1\nleader set y 2\nrun settled\n${note || 'note "That is all."'}`;
   const markup = cardsOf(`---\nprotocol: raft\n${summary}---\n${commands}`, { width: 1366, height: 650 });
+  expect(markup.match(/class="token-text"[^>]*>1 \| x = 1</g) ?? []).toHaveLength(count);
+});
+
+it.each([
+  [1, 5],
+  [6, 0],
+])('spells out the newest of %i writes after an election, unless that would hide other entries', (writes, count) => {
+  const sets = Array.from({ length: writes }, (_, i) => `leader set x ${writes - i}\n`).join('');
+  const text = `---\nprotocol: raft\n---\nrun settled\n${sets}run settled\ncrash leader\nrun settled`;
+  const markup = cardsOf(text, { width: 1440, height: 900 });
   expect(markup.match(/class="token-text"[^>]*>1 \| x = 1</g) ?? []).toHaveLength(count);
 });
