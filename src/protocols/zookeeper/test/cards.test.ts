@@ -32,3 +32,11 @@ it.each([
   const cards = cardsAfter(`${settled(servers)}S1 create /a\nS1 create /b\nrun settled`, { measures });
   expect(cards.filter((card) => />(FOLLOWING|LEADING)<.*>epoch/.test(card))).toHaveLength(servers);
 });
+
+it('only a server that lacks a write catches up', () => {
+  const disks = 'disks: {S1: {log: [1.1]}, S2: {log: [1.1, 1.2]}, S3: {log: [1.1, 1.2]}}';
+  const [behind, equal] = cardsAfter(`---\nservers: 3\n${disks}\n---\nrun until S3 sends NEWLEADER\nslow disk S1 2x`);
+  expect(behind).toContain('catches up');
+  expect(equal).not.toContain('catches up');
+  expect(equal).toContain('joins S3');
+});

@@ -29,6 +29,7 @@ export function place(server: Server, world: World<ZooKeeper>): Place {
     isStale(overview, server),
     ballotLook(server, world),
     isLost(world, server),
+    isBehind(world, server),
   ];
   return cached(server, outside, () => placeNow(server, world));
 }
@@ -106,7 +107,8 @@ function standing(
   const called = say(context.isObserver ? 'called.observer' : 'called.follower');
   const leader = nameIn(world, role.leader);
   if (placeOf(server)?.phase !== 'broadcast') {
-    const stance = isLost(world, server) ? say('stance.cannotReach', { leader }) : say('stance.catchesUp');
+    const joining = isBehind(world, server) ? say('stance.catchesUp') : say('face.joins', { leader });
+    const stance = isLost(world, server) ? say('stance.cannotReach', { leader }) : joining;
     return { role: 'joining', era: 'none', called, stance: [stance] };
   }
   const kind = context.isObserver ? 'observes' : 'follows';
@@ -121,6 +123,13 @@ function standing(
 function isLost(world: World<ZooKeeper>, server: Server): boolean {
   const leader = leaderKnownTo(server);
   return leader !== null && (isCut(world, server.id, leader) || !isRunning(processOf(world, leader)));
+}
+
+/** Whether a server that joins its leader lacks a write of that leader. */
+function isBehind(world: World<ZooKeeper>, server: Server): boolean {
+  const id = placeOf(server)?.phase === 'broadcast' ? null : leaderKnownTo(server);
+  const leader = id === null ? undefined : processOf(world, id);
+  return leader !== undefined && sharedLength(logOf(leader), logOf(server)) < logOf(leader).length;
 }
 
 /** Committed entries are solid. A server shows that only when a leader has told it. */
