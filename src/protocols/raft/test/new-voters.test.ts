@@ -7,6 +7,7 @@ import { tell } from '../../../engine/story/telling';
 import { alone } from '../../shared/test/alone';
 import { raftEntry } from '../entries';
 import { explanations } from '../explain';
+import { shortened } from '../explain/story/entry-name';
 import { story } from '../explain/story/story';
 import { raft } from '../model/protocol';
 import { played } from './played';
@@ -120,7 +121,7 @@ it.each([
   ],
   [
     'S1 add S4\nS1 add S5\nrun settled\nexpect request 1 ok\nexpect request 2 error BUSY',
-    ['S4 first needs the whole log.', 'S1 refuses this request.', 'S1 now counts four voters.'],
+    ['S4 first needs the whole log.', 'S1 refuses “add S5”.', 'S1 now counts four voters.'],
   ],
   [
     'S1 joint add S4 add S5\nrun settled\nexpect request 1 ok',
@@ -134,7 +135,7 @@ it.each([
   // Nothing would change, so nothing is committed either.
   ...['add S2', 'remove S4', 'joint add S2 remove S4'].map((request) => [
     `S1 ${request}\nrun settled\nexpect request 1 error REFUSED\nexpect committed 1`,
-    ['S1 leaves the members as they are.'],
+    [`S1 changes nothing for “${shortened(request)}”.`],
   ]),
 ])('says what happens to a new server: %s', (commands, expected) => {
   const scenes = toArray(tell(played(`${setup}${commands}`), story).scenes);

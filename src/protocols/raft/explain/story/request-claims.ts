@@ -9,7 +9,7 @@ import { everyone } from '../../model/members';
 import type { Raft, RaftRequest } from '../../model/state';
 import { contextOf, membersOf, newcomersOf, stateOf } from '../cluster';
 import { answered, toldMembers } from './entry-claims';
-import { entryOn } from './entry-name';
+import { entryOn, shortRequest } from './entry-name';
 import { type Event, unlessOff } from './event';
 import type { Claim } from './kinds';
 import { copyFirst } from './newcomer-claims';
@@ -30,7 +30,10 @@ export function requestClaim(
   const refusal = effects.find((effect) => effect.type === 'because' && effect.rule === 'must-wait');
   if (refusal?.type === 'because') {
     const why = refusal.facts.for;
-    const told = saying(why === 'unchanged' ? 'unchanged' : 'mustWait', actor, { name });
+    const told = saying(why === 'unchanged' ? 'unchanged' : 'mustWait', actor, {
+      name,
+      request: shortRequest(request),
+    });
     // This leader cannot know whether an earlier change is committed.
     const waits = why === 'own-commit' || why === 'change' ? whyChangeWaits(world, actor) : null;
     if (waits !== null) return { ...told, ...untilWrite(world, actor, waits) };
