@@ -42,7 +42,7 @@ function offersAfter(setup, commands) {
     const menu = processOffers(process, world, { entry, isWorkbench: false, timerName: String });
     const items = [...menu.timers, ...menu.life, ...menu.disk, ...peerItems(world, process)];
     const deeds = [
-      ...verbsFor(process, world, entry).map(({ deed }) => (typeof deed === 'string' ? deed : [deed])),
+      ...verbsFor(process, world, entry).map(({ deed }) => (typeof deed === 'string' ? deed : [deed].flat())),
       ...(entry.story.moreVerbs?.(process, world) ?? []).map(({ command }) => command),
       ...[newServerIn(state)?.command, menu.goOn?.acts, menu.move?.acts].filter(Boolean),
       ...menu.losses.map(({ acts }) => acts),

@@ -1,8 +1,9 @@
 import { isRunning, nameIn, processOf } from '../../../engine/kernel/world';
-import { worldAtPlayhead } from '../../../engine/runs/selectors';
+import { currentTrace, worldAtPlayhead } from '../../../engine/runs/selectors';
 import type { KeyAct, Player } from '../contract';
 import { toggleByHand } from '../run/by-hand';
 import { starPoint } from '../story/star-point';
+import { reconnectActs } from './reconnect';
 import { isCutOff, processToCrash, processToRestart, writeCommand } from './targets';
 
 function crash(state: Player): void {
@@ -16,8 +17,9 @@ function crash(state: Player): void {
 function cutOff(state: Player): void {
   const process = processToCrash(state);
   if (process === null) return refuse(state, 'nobodyChosen');
-  const isAway = isCutOff(worldAtPlayhead(state), process);
-  state.act(isAway ? { type: 'heal', who: [process] } : { type: 'partition', groups: [[process]] });
+  const world = worldAtPlayhead(state);
+  const isAway = isCutOff(world, process);
+  state.act(isAway ? reconnectActs(world, process, currentTrace(state)) : { type: 'partition', groups: [[process]] });
 }
 
 function restart(state: Player): void {

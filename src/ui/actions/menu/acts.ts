@@ -3,9 +3,10 @@ import type { VerbForm } from '../../../engine/contract/verb-form';
 import type { Act } from '../../../engine/kernel/act';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
 import type { Sentence } from '../../../engine/kernel/sentence';
-import { type Process, positionOf, sidesOf } from '../../../engine/kernel/world';
-import type { AnyWorld } from '../../../engine/runs/any-trace';
+import type { Process } from '../../../engine/kernel/world';
+import type { AnyTrace, AnyWorld } from '../../../engine/runs/any-trace';
 import { shownLife } from '../../../engine/story/faces-in';
+import { reconnectActs } from '../../../state/player/acts/reconnect';
 import { isCutOff } from '../../../state/player/acts/targets';
 import { writeVerb } from '../../../state/player/acts/write-verb';
 
@@ -16,23 +17,24 @@ export interface Verb {
   readonly says?: Sentence;
   readonly did?: Sentence;
   readonly form?: VerbForm | undefined;
-  readonly deed: Act<ProtocolTypes> | string;
+  readonly deed: Act<ProtocolTypes> | readonly Act<ProtocolTypes>[] | string;
 }
 
 const restart: Sentence = { id: 'story.verb.restart', values: {} };
 
-export function verbsFor(process: Process<ProtocolTypes>, world: AnyWorld, { story }: ProtocolEntry): readonly Verb[] {
+export function verbsFor(
+  process: Process<ProtocolTypes>,
+  world: AnyWorld,
+  { story }: ProtocolEntry,
+  run?: AnyTrace,
+): readonly Verb[] {
   const { id, status } = process;
   const isUp = status === 'up' || status === 'paused';
   const hasDied = shownLife(story.place(process, world)) === 'down';
   const own = status === 'up' ? story.verb?.(process, world) : null;
   const verb = status === 'up' ? (own ?? writeVerb(story, world, id)) : null;
-  // A process that is cut off with others returns with them. Otherwise the split would become a tangle of cuts.
-  const sides = sidesOf(world);
-  const isWithOthers =
-    new Set(sides).size === 2 && sides.filter((side) => side === sides[positionOf(world, id)]).length > 1;
   const network: Verb = isCutOff(world, id)
-    ? { id: 'heal', deed: { type: 'heal', who: isWithOthers ? [] : [id] } }
+    ? { id: 'heal', deed: reconnectActs(world, id, run) }
     : { id: 'isolate', deed: { type: 'partition', groups: [[id]] } };
   return [
     ...(status === 'paused' ? [{ id: 'resume', deed: { type: 'resume', process: id } } as const] : []),

@@ -81,11 +81,12 @@ describe('the menu of a message', () => {
 });
 
 it.each([
-  ['S1 S2 S3 / S4 S5', []],
-  ['S1 S2 S3 S4 / S5', [5]],
-  ['S1 S2 / S3 / S4 S5', [5]],
-])('reconnects S5 together with its side only if that ends the split: %s', (groups, who) => {
+  ['S1 S2 S3 / S4 S5', ['']],
+  ['S1 S2 S3 S4 / S5', ['5']],
+  ['S1 S2 / S3 / S4 S5', ['4 1', '4 2', '5 1', '5 2']],
+  ['S1 S2 / S3 / S4 / S5', ['5 1', '5 2']],
+])('reconnects S5 and its side only with the largest other side: %s', (groups, links) => {
   const world = worldAfter(`partition ${groups}`, 5);
   const [, heal] = verbsFor(world.processes[4] as Process<ProtocolTypes>, world, entry);
-  expect(heal?.deed).toEqual({ type: 'heal', who });
+  expect(heal.deed.map(({ type, who }) => [type, who.join(' ')])).toEqual(links.map((who) => ['heal', who]));
 });

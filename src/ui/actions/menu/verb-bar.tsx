@@ -3,6 +3,7 @@ import { useWords } from '../../../engine/i18n/use-words';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
 import { isRunning, nameIn, type Process } from '../../../engine/kernel/world';
 import type { AnyWorld } from '../../../engine/runs/any-trace';
+import { currentTrace } from '../../../engine/runs/selectors';
 import { presenting } from '../../../state/page/talk/presenting';
 import { usePlayer, usePlayerStore } from '../../../state/player/use-player';
 import { returnsFocus } from '../../controls/return-focus';
@@ -52,7 +53,7 @@ export function VerbBar({ process, world, style, isAbove }: VerbBarProps): JSX.E
   /** The button that has opened the menu. */
   const [anchor, setAnchor] = useState<Element | null>(null);
   const [formAnchor, setFormAnchor] = useState<Element | null>(null);
-  const verbs = verbsFor(process, world, entry);
+  const verbs = verbsFor(process, world, entry, usePlayer(currentTrace));
   const variables = useVariables(process, world);
   // Only Play has room for them outside the menu.
   const hasRoom = useLayout().boxes.shortcuts.height > 0 && measures.kind !== 'projector';
