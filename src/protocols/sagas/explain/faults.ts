@@ -1,7 +1,8 @@
+import type { Sentence } from '../../../engine/kernel/sentence';
 import { nameIn, processOf, type World } from '../../../engine/kernel/world';
 import type { Wait } from '../../shared/faults/wait';
 import type { Faults } from '../../shared/faults/with-faults';
-import { dueCalls, orderService, recordOf, type Shop, services } from '../model/state';
+import { dueCalls, orderService, recordOf, type Shop, services, stock } from '../model/state';
 import { diskOf, obstacleTo, say, stateOf } from './situation';
 import { timeouts } from './timeouts';
 
@@ -13,7 +14,13 @@ function waitIn(world: World<Shop>): Wait | null {
   const awaited = [...new Set(dueCalls(caller.disk.stable, world.setup.config).map(({ to }) => to))];
   // A pending order ends with its timeout.
   if (stateOf(caller) === 'pending' || awaited.some((id) => obstacleTo(world, id) === null)) return null;
-  return { who: [orderService], awaited, missing: awaited.length, wants: 'answer' };
+  return {
+    who: [orderService],
+    awaited,
+    missing: awaited.length,
+    wants: 'answer',
+    because: stillHeld(world, 'story.held'),
+  };
 }
 
 /** A service waits only with a frozen amount. Otherwise it is the order that waits. */
@@ -30,7 +37,20 @@ function waitForCaller(world: World<Shop>): Wait {
     because: say(`${id}.because`, values),
     reason: say(`${id}.reason`, values),
   };
-  return { ...wait, who: services, sentences };
+  return { ...wait, who: services, sentences, because: stillHeld(world, 'story.held.stopped') };
+}
+
+/** What the services have deducted or frozen for the orders that wait. With an outbox, nothing of that will be given back. */
+function stillHeld(world: World<Shop>, id: string): Sentence | undefined {
+  const { pattern } = world.setup.config;
+  const { calls } = diskOf(world, orderService);
+  const state = pattern === 'tcc' ? 'tried' : 'applied';
+  const [first, second] = services.filter((service) =>
+    calls.some(({ call }) => recordOf(diskOf(world, service), call.order)?.state === state),
+  );
+  if (first === undefined || pattern === 'outbox') return undefined;
+  const held = second !== undefined ? 'both' : first === stock ? 'stock' : 'money';
+  return say(id, { name: nameIn(world, orderService), held, isFrozen: pattern === 'tcc' });
 }
 
 /** With an outbox, the order has committed first. So nothing is left to decide once every service has done its part. */

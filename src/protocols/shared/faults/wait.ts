@@ -18,10 +18,12 @@ export interface Wait {
   readonly quorum?: { readonly need: number; readonly of: number };
   /** They replace the common sentences, for example if what waits is not a process. */
   readonly sentences?: Readonly<Record<'says' | 'because' | 'reason', StorySentence>>;
+  /** It replaces only the line below the headline, and also gets the values of the common sentences. */
+  readonly because?: StorySentence | undefined;
 }
 
 export function waitSentences<P extends ProtocolTypes>(world: World<P>, wait: Wait): Pick<Waiting, 'claim' | 'reason'> {
-  const { who, awaited, missing, wants, quorum, sentences } = wait;
+  const { who, awaited, missing, wants, quorum, sentences, because } = wait;
   const causes = new Set(awaited.map((id) => processOf(world, id)?.status));
   const values = {
     ...nameList(world, 'who', who, 2),
@@ -36,7 +38,9 @@ export function waitSentences<P extends ProtocolTypes>(world: World<P>, wait: Wa
   return {
     claim: claim('waiting', sentences?.says ?? general('story.waits', values), news, {
       actor: who.length === 1 ? (who[0] ?? null) : null,
-      because: sentences?.because ?? general('story.waits.because', values),
+      because: because
+        ? { ...because, values: { ...values, ...because.values } }
+        : (sentences?.because ?? general('story.waits.because', values)),
       about: about(...who, ...awaited),
       next: causes.has('up') ? ifHeals : ifReturns(world, awaited),
     }),
