@@ -8,6 +8,7 @@ export type SharedClaimKind =
   // From the code that the protocols share.
   | ActKind
   | 'broken'
+  | 'copy'
   | 'resent'
   | 'restored'
   | 'waiting'

@@ -7,12 +7,13 @@ import type { LanguageTag } from '../../i18n/languages';
 import { createTranslator } from '../../i18n/translator';
 import type { RequestId } from '../../kernel/ids';
 import type { Facts } from '../../kernel/protocol';
+import { actorOf, arrivalIn } from '../../kernel/run';
 import type { Sentence } from '../../kernel/sentence';
 import { slice, toArray } from '../../kernel/vector';
 import type { AnyTrace } from '../../runs/any-trace';
 import { byImportance, isNews, type Words, withNamesakes } from '../../story/fate-sentences';
 import { interruptedRequests, isFaultOrRepair } from '../../story/interrupted';
-import { type Telling, tell } from '../../story/telling';
+import { type Scene, type Telling, tell } from '../../story/telling';
 import { keyScenes, keySentencesOf, restingScene } from '../key-scenes';
 import { withoutHandling } from '../without-handling';
 
@@ -54,10 +55,24 @@ export function endingOf(past: AnyTrace, entry: ProtocolEntry, language: Languag
     entry,
     words,
     telling,
-    lastClaim: restingScene(key).claim,
+    lastClaim: afterArrival(restingScene(key), past),
     wait: story.waiting?.(past) ?? null,
     receipts: byImportance(withNamesakes(receipts, { past, entry }, words)),
   };
+}
+
+/** No claim tells that a repeated message arrives. So the run would end as if its sender were still waiting. */
+function afterArrival({ claim, step }: Scene, { steps }: AnyTrace): Claim {
+  if (!hasKind(claim, 'resent')) return claim;
+  const { values } = claim.says;
+  const receivers = claim.about.flatMap((each) => (each.type === 'process' ? each.id : []));
+  const hasArrived = toArray(steps, step).some(
+    (each) =>
+      each.cause === step &&
+      arrivalIn(each)?.message.type === values.what &&
+      receivers.some((id) => id === actorOf(each)),
+  );
+  return hasArrived ? { ...claim, says: say('resent', values), because: null } : claim;
 }
 
 /** A request that has ended as its client thinks is worth a word only if a process or a link was down in its time. */
@@ -85,7 +100,7 @@ export const reworded = (
 /** Whether the last sentence tells only an act, or something that the protocol calls an aside. */
 export const endsOnDetail = ({ lastClaim, entry }: Ending): boolean =>
   isActClaim(lastClaim) ||
-  hasKind(lastClaim, 'restored', 'resent') ||
+  hasKind(lastClaim, 'restored', 'resent', 'copy') ||
   entry.story.asides?.includes(lastClaim.kind) === true;
 
 export const say = (id: string, values: Facts = {}): Sentence => ({ id: `story.end.${id}`, values });

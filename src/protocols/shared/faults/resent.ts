@@ -8,6 +8,7 @@ import type { Step } from '../../../engine/kernel/trace';
 import { at, last } from '../../../engine/kernel/vector';
 import { nameIn } from '../../../engine/kernel/world';
 import { about, claim, general, news } from '../story';
+import { longestGap, recentActs } from './recent-acts';
 import { isInReach } from './wait';
 
 interface Sent<P extends ProtocolTypes> {
@@ -15,9 +16,6 @@ interface Sent<P extends ProtocolTypes> {
   readonly to: ProcessId;
   readonly message: P['message'];
 }
-
-/** After this many steps, the reader has forgotten a loss. */
-const longestGap = 300;
 
 /** Says that the last step repeats a message that the user has dropped, or a lost one whose type is in `repeats`. */
 export function resentClaims<P extends ProtocolTypes>(
@@ -29,7 +27,7 @@ export function resentClaims<P extends ProtocolTypes>(
   const from = step && actorOf(step);
   if (step === undefined || from == null || step.occurrence.type === 'act') return [];
   const { world } = past.head;
-  const hasDrop = hasRecentDrop(past);
+  const hasDrop = recentActs(past, 'drop').length > 0;
   for (const effect of step.effects) {
     if (effect.type !== 'send') continue;
     const { to, message } = effect;
@@ -66,14 +64,6 @@ function wasAsked<P extends ProtocolTypes>(
     if (arrival?.from === to && questions.includes(arrival.message.type)) return true;
   }
   return false;
-}
-
-function hasRecentDrop<P extends ProtocolTypes>({ interventions, steps }: Past<P>): boolean {
-  for (let i = interventions.length - 1; ; i--) {
-    const done = at(interventions, i);
-    if (done === undefined || done.step < steps.length - longestGap) return false;
-    if (done.act.type === 'drop') return true;
-  }
 }
 
 /** The previous message of this type on this link, if it was dropped. With `isAnyLoss`, a cut or a dead receiver counts too. */

@@ -5,6 +5,7 @@ import type { Timeouts } from '../../../engine/contract/timeouts';
 import { isShipped } from '../../../engine/kernel/code';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
 import { hasCutLink, type World } from '../../../engine/kernel/world';
+import { copyClaims } from './copies';
 import { resentClaims } from './resent';
 import { withRestored } from './restored';
 import { type Wait, waitSentences } from './wait';
@@ -24,7 +25,7 @@ export interface Faults<P extends ProtocolTypes> {
   readonly questions?: readonly P['message']['type'][];
 }
 
-/** Adds what every protocol tells in the same words: who waits for whom, several repairs at once, and a lost message that is sent again. */
+/** Adds what every protocol tells in the same words: who waits for whom, several repairs at once, a repeated message, and a duplicate. */
 export const withFaults = <P extends ProtocolTypes>(
   story: Story<P>,
   { isSettled }: Pick<Dialect<P>, 'isSettled'>,
@@ -32,7 +33,11 @@ export const withFaults = <P extends ProtocolTypes>(
 ): Story<P> => ({
   ...story,
   timeouts,
-  claims: (past) => [...withRestored(past, story.claims(past)), ...resentClaims(past, story, { repeats, questions })],
+  claims: (past) => [
+    ...withRestored(past, story.claims(past)),
+    ...resentClaims(past, story, { repeats, questions }),
+    ...copyClaims(past, story),
+  ],
   waiting(past) {
     const { world } = past.head;
     const wait = isShipped(past.setup) && (hasFault(world) || isShortAtStart(past, story)) ? waitIn(world) : null;
