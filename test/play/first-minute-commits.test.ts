@@ -148,7 +148,7 @@ it('3PC aborts at the crash at which 2PC blocks, and then asks for the crash tha
   );
   expect(blocked).toEqual([3, 0]);
   expect(ends[1].text).toMatch(
-    /^All three have aborted\. \| Each timed out without PreCommit\. In 2PC, each would block/,
+    /^All three have aborted\. \| Each timed out\. 2PC would block, but timeouts can disagree/,
   );
   expect(three.asks()).toBe('What if only one has PreCommit?');
   await three.player.getState().playPoint(suggestion(three.get()).point);

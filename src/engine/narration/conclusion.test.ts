@@ -134,13 +134,13 @@ rule('a result has its reason', [
   [
     threePhase,
     'C transfer 10; run voted; run 2ms; crash C',
-    /^All three have aborted\. \| Each timed out without PreCommit\. In 2PC, each would block\. .* no answer\.$/,
+    /^All three have aborted\. \| Each timed out\. 2PC would block, but timeouts can disagree\. .* no answer\.$/,
   ],
   // Here 2PC would have sent its decision.
   [
     threePhase,
     'C transfer 10; run until C sends PreCommit; run 1ms; crash C',
-    /^All three have committed\. \| Each timed out with PreCommit, and did not wait for C/,
+    /^All three have committed\. \| Each timed out with PreCommit, but timeouts can disagree/,
   ],
   [
     twoPhase,
@@ -152,6 +152,17 @@ rule('a result has its reason', [
     'protocol: saga',
     'O order 2; rest; O order 2',
     /^Order 2 is cancelled\. \| The account could not pay, so a new transaction compensated the first step\.$/,
+  ],
+]);
+
+rule('it leaves out nothing that lasts, and tells nothing that is over', [
+  ['protocol: saga', 'O order 2; run applied S; crash A; run 3s', /^O waits for A\. \| .* the stock stays deducted\.$/],
+  ['protocol: saga', 'O order 2; run applied S; crash O; run 3s', /\| O does not run.* The stock stays deducted\.$/],
+  ['protocol: tcc', 'crash A; O order 2; run 3s', /\| A is down\. An open call is repeated/],
+  [
+    skeen,
+    'C transfer 10; run until P3 sends ACK; isolate P3; run 3s; P1 read; crash C; run 1s; heal; start C',
+    /^No participant is blocked\. \| C had to send doCommit again, and it has arrived\.$/,
   ],
 ]);
 

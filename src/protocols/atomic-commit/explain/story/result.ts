@@ -73,14 +73,14 @@ function recovery(past: CommitPast, course: Course): Sentence | null {
 
 /** In timeout-only 3PC, the timers of all participants can decide. */
 function timers(past: CommitPast, { milestones }: Course): Sentence | null {
-  const { coordinator, participants } = past.setup.config;
+  const { participants } = past.setup.config;
   const decisions = milestones.filter(isDecision);
   const rule = decisions[0]?.milestone === 'committed' ? 'timeout-commits' : 'ready-times-out';
   const isByTimers =
     decisions.length === participants.length && decisions.every((each) => rulesIn(choiceBefore(past, each)).has(rule));
   if (!isByTimers) return null;
   if (wouldBlockTwoPhase(past, milestones)) return say('result.unblocked');
-  return say('result.timers', { hasPreCommit: rule === 'timeout-commits', coordinator: nameIn(past, coordinator) });
+  return say('result.timers', { hasPreCommit: rule === 'timeout-commits' });
 }
 
 /** Whether the coordinator has died in phase 1, before any participant timed out, and is still dead. */
