@@ -26,13 +26,17 @@ export interface Win {
 export interface ElectionResult {
   /** Names the winner, and its epoch, term or ballot. */
   readonly says: Sentence;
-  /** Why it has won, in at most 56 characters, 25 in Chinese. Null unless the run shows that. */
+  /** Why it has won, in at most 59 characters, 30 in Chinese. Null unless the run shows that. */
   readonly because: Sentence | null;
+  /** What a reader needs to check that reason on the cards. It follows if the line has room. */
+  readonly detail?: Sentence | null;
   readonly absent?: Absent | null;
 }
 
-/** A server that was down during an election, although its disk shows a newer log or epoch than that of the winner. */
+/** Voters that could not take part in an election. */
 export interface Absent {
-  readonly process: ProcessId;
-  readonly newer: 'log' | 'epoch';
+  readonly processes: readonly ProcessId[];
+  readonly cause: 'down' | 'paused' | 'cut' | 'mixed';
+  /** What the disk of the only one has that is newer than the winner's. */
+  readonly newer: 'log' | 'epoch' | null;
 }

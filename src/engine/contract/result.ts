@@ -4,8 +4,8 @@ import type { Claim, Past } from './story';
 
 /** What a story contributes to the conclusion of a run, besides its elections. */
 export interface Results<P extends ProtocolTypes> {
-  /** How the cluster stands while nobody waits, in a protocol without a lasting leader. */
-  standing?(past: Past<P>): Sentence | null;
+  /** How the cluster stands while nobody waits, if it has no lasting leader. With undefined, the page names its leader. */
+  standing?(past: Past<P>): Sentence | null | undefined;
   /** How the newest request has ended, in such a protocol. Null until it has, and if `lastClaim` answers the client. */
   result?(past: Past<P>, lastClaim: Claim): Result | null;
   /** What a broken property has left behind by now. With null, a run ends on its alarm, as something earlier unless that `isLasting`. */

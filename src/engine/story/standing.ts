@@ -5,8 +5,10 @@ import type { Sentence } from '../kernel/sentence';
 import { nameIn, type World } from '../kernel/world';
 
 /** Who is stuck, who leads, or what is chosen. Null if none of these is known, as during an election. */
-export const standingOf = (past: Past<ProtocolTypes>, story: Story<ProtocolTypes>): Sentence | null =>
-  story.waiting?.(past)?.claim.says ?? (story.standing ? story.standing(past) : leadership(past, story));
+export function standingOf(past: Past<ProtocolTypes>, story: Story<ProtocolTypes>): Sentence | null {
+  const own = story.waiting?.(past)?.claim.says ?? story.standing?.(past);
+  return own === undefined ? leadership(past, story) : own;
+}
 
 /** Names the leader that can commit, or says that there can be none. */
 function leadership({ head: { world } }: Past<ProtocolTypes>, story: Story<ProtocolTypes>): Sentence | null {

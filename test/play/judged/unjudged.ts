@@ -6,6 +6,7 @@ export const unjudged = {
     ...under('story.end', 'dropped blocked noneBlocked'),
     ...under('zookeeper.story.claim', 'awaitsDisk elected joins notReady'),
     'zookeeper.story.because.sync.snapshot',
+    'zookeeper.story.because.sync.epochStart',
     ...under('zookeeper.service.claim', 'failed cannotCall cannotExpire'),
     ...under('zookeeper.service.because', 'disconnected refused calls done shows.calls serverDies'),
     ...under('raft.story', 'claim.keepsAsking because.noVote because.noHeir'),

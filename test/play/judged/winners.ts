@@ -1,6 +1,7 @@
 // Compares the last sentence of an election with the votes, timers and messages of its run.
 import { actorOf, arrivalIn, worldAt } from '../../../src/engine/kernel/run';
 import { slice, toArray } from '../../../src/engine/kernel/vector';
+import { lastPosition } from '../../../src/protocols/raft/model/log';
 import { idOf } from './told-sentences';
 
 /** The milestones with which servers have begun to lead. In ZooKeeper, every server reaches `leaderElected`. */
@@ -89,8 +90,13 @@ export const winners = {
     ({ own, voters, running }, { areAll, count }) =>
       voters.every((each) => isEqual(own, each) && beats(own, each)) && (!areAll || count === running.length),
   ),
-  'zookeeper.story.won.tie': ofVotes(
-    ({ own, voters, rival }) => isEqual(own, rival) && [rival, ...voters].every((each) => beats(own, each)),
+  'zookeeper.story.won.tie': ofVotes(({ own, voters }, { by, epoch, zxid }) => {
+    const hasIt = (vote) =>
+      (by === 'epoch' || vote.zxid === rankOf(zxid)) && (!['epoch', 'both'].includes(by) || vote.epoch === epoch);
+    return hasIt(own) && voters.every((each) => beats(own, each) && hasIt(each) === isEqual(own, each));
+  }),
+  'zookeeper.story.won.epochStart': ofVotes(
+    ({ own, voters }, { zxid }) => own.zxid === rankOf(zxid) && voters.every((each) => each.zxid < own.zxid),
   ),
   'zookeeper.story.won.zxid': ofVotes(
     ({ own, voters }, { zxid }) => own.zxid === rankOf(zxid) && voters.every((each) => each.zxid < own.zxid),
@@ -101,6 +107,14 @@ export const winners = {
   'zookeeper.story.won.late': ofVotes(({ own, rival }) => beats(rival, own)),
 
   'raft.story.won.first': ofWin(isFirstToTimeOut),
+  'raft.story.won.onlyLog': ofWin(({ past, win, steps }) => {
+    const { processes } = worldAt(past, win.step - 1);
+    const endOf = (id) => lastPosition(processes.find((each) => each.id === id).disk.stable.log);
+    const { voters } = steps.at(-1).effects.find(({ rule }) => rule === 'majority-voted').facts;
+    const own = endOf(win.process);
+    const isOlder = ({ term, index }) => (own.term - term || own.index - index) > 0;
+    return voters.every((id) => id === win.process || isOlder(endOf(id))) || 'a voter had the same log';
+  }),
   'raft.story.won.again': ofWin((election, { failed }) =>
     failed !== election.win.facts.term - 1 || mayHaveLeader(election.past, failed)
       ? 'it may have had one'

@@ -1,14 +1,15 @@
 import { hasKind } from '../../contract/claim-kinds';
-import type { ElectionResult, Win } from '../../contract/elections';
+import type { Absent, ElectionResult, Win } from '../../contract/elections';
 import { isOutsideAssumptions } from '../../kernel/assumptions';
 import { isShipped } from '../../kernel/code';
+import type { Sentence } from '../../kernel/sentence';
 import { at, last } from '../../kernel/vector';
 import { nameIn, processOf } from '../../kernel/world';
 import type { AnyTrace } from '../../runs/any-trace';
 import { outageOf } from '../../story/outage';
 import { workingLeader } from '../../story/standing';
 import { durationText } from '../../text/duration-text';
-import { type Ending, endsOnDetail, fitting, type Headline, joined, reworded, say } from './ending';
+import { type Ending, endsOnDetail, fitting, type Headline, reworded, say } from './ending';
 
 /** A live cluster asks again at every heartbeat. */
 const results = new WeakMap<Win, ElectionResult>();
@@ -33,9 +34,12 @@ export function electionResult(ending: Ending): Headline | null {
   if (repair === null && (hasLatecomer ? !isTyped && lastClaim.because?.isUnusual : !isAboutWin)) return null;
   const result = results.get(win) ?? elections.result(past, win);
   results.set(win, result);
+  // In a run with clients, it is news that a session has survived the election.
+  const isOfClient = lastClaim.actor !== null && processOf(world, lastClaim.actor)?.kind === 'client';
+  const aside = repair ?? (isOfClient ? lastClaim.says : null);
   const { absent } = result;
-  const wasDown = absent && say('wasDown', { name: nameIn(past, absent.process), newer: absent.newer });
-  const because = joined(fitting([result.because, wasDown], words));
+  const missed = absent && (absent.newer || (result.because && !aside)) ? whoWasAbsent(past, absent) : null;
+  const [because = null, ...details] = fitting([result.because, result.detail, missed], words);
   const old = world.processes.find((each) => each.status === 'up' && story.place(each, world).role === 'stale');
   const values = { epoch: 'none', ballot: 'none', ...result.says.values };
   const says = old ? say('replaces', { ...values, old: nameIn(world, old.id) }) : result.says;
@@ -45,13 +49,17 @@ export function electionResult(ending: Ending): Headline | null {
   const [only, other] = receipts;
   if (namesFate && !old && other === undefined) {
     const claim = { ...lastClaim, because: because ?? lastClaim.because };
-    return { claim, outage, includes: only && { request: only.id, rest: says } };
+    return { claim, details, outage, includes: only && { request: only.id, rest: says } };
   }
   if (because === null && outage === null && !old && hasKind(lastClaim, 'waiting')) return null;
-  // In a run with clients, it is news that a session has survived the election.
-  const aside =
-    lastClaim.actor !== null && processOf(world, lastClaim.actor)?.kind === 'client' ? lastClaim.says : null;
-  return { claim: reworded(ending, 'result', says, because), aside: repair ?? aside, outage };
+  return { claim: reworded(ending, 'result', says, because), details, aside, outage };
+}
+
+function whoWasAbsent(past: AnyTrace, { processes, cause, newer }: Absent): Sentence {
+  const [name = '', second = ''] = processes.map((id) => nameIn(past, id));
+  return newer
+    ? say('newerAbsent', { name, cause, newer })
+    : say('absent', { name, second, count: processes.length, cause });
 }
 
 /** A server that starts for the first time only joins the cluster. So the election before that is still the news. */

@@ -37,6 +37,7 @@ export interface Headline {
   /** Who still waits, if the headline is a result that the others have reached. */
   readonly waits?: Sentence | undefined;
   /** These follow the reason. */
+  readonly details?: readonly Sentence[];
   readonly aside?: Sentence | null;
   readonly outage?: Sentence | null;
   /** The request whose fate the headline includes, and what else it says. */

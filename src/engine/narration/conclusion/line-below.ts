@@ -52,7 +52,8 @@ export function withFateOnTop(headline: Headline, ending: Ending, request: Reque
   const meaning = meaningOf(chosen, ending);
   // Below how the cluster stands, the line only repeats a detail.
   const [reason] = hasKind(claim, 'standing') ? [] : reasonsOf(headline, ending);
-  const line = isOpen(chosen) ? [also, meaning, result] : [also, waits, result, reason ?? meaning];
+  const details = reason === claim.because ? (headline.details ?? []) : [];
+  const line = isOpen(chosen) ? [also, meaning, result] : [also, waits, result, reason ?? meaning, ...details];
   return withLine(
     { ...claim, kind: 'fate' satisfies SharedClaimKind, says: fateSentence(chosen, words) },
     headline,
@@ -70,9 +71,9 @@ function withLine(claim: Claim, { outage }: Headline, line: readonly Sentence[])
 }
 
 /** Outside the assumptions of a protocol its reasons need not hold. A surprise is something that has happened, so it stays. */
-function reasonsOf({ claim, aside, outage }: Headline, ending: Ending): readonly Sentence[] {
+function reasonsOf({ claim, details = [], aside, outage }: Headline, ending: Ending): readonly Sentence[] {
   const assumption = claim.survived === undefined ? brokenAssumption(ending) : [];
-  if (assumption.length === 0) return [claim.because, aside, outage].filter((each) => each != null);
+  if (assumption.length === 0) return [claim.because, ...details, aside, outage].filter((each) => each != null);
   return claim.because?.isUnusual ? [claim.because, ...assumption] : assumption;
 }
 

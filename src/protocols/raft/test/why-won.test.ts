@@ -23,7 +23,7 @@ describe('the reason for a win in Raft', () => {
     ['S2', 'S3'],
     ['S3', 'S2'],
   ])('names %s, which has asked in the same term before %s', (first, second) =>
-    expect(reason(`isolate S2 S3; ${asks(first, second, 'S1')}`)).toEqual({ votes: { rival: first } }),
+    expect(reason(`isolate S2 S3; ${asks(first, second, 'S1')}`)).toEqual({ votes: { rival: first, cause: 'cut' } }),
   );
 
   it('names the failed term, and no rival of that term', () =>
@@ -38,7 +38,7 @@ describe('the reason for a win in Raft', () => {
 
   it('counts from the last pre-vote of the winner', () =>
     expect(reason(`isolate S1 S2; ${asks('S1', 'S2')}; heal; ${asks('S1')}`, { preVote: 'on' })).toEqual({
-      votes: { rival: 'S2' },
+      votes: { rival: 'S2', cause: 'cut' },
     }));
 
   it.each([
@@ -67,6 +67,9 @@ describe('the reason for a win in Raft', () => {
     expect(reason(`${behind('S4 S5')}; ${asks('S4', 'S2')}; crash S2; ${asks('S3')}`)).toEqual({
       first: { name: 'S3' },
     }));
+
+  it('is the log if no other server could have won', () =>
+    expect(reason(`${behind('S3')}; ${asks('S2')}`, { servers: 3 })).toEqual({ onlyLog: { name: 'S2' } }));
 
   it('is the handover, even if a rival has asked before', () =>
     expect(reason(`${asks('S1')}; isolate S3; ${asks('S3')}; S1 transfer S2; run 60ms`)).toEqual({

@@ -65,6 +65,12 @@ const waitsForShop = ({ shop, named, order }) =>
 const isOnlyInOutbox = (facts) =>
   waitsForShop(facts) && facts.past.setup.config.pattern === 'outbox' && allAre('applied')(facts);
 const isUnfinished = (facts) => waitsForShop(facts) && !isOnlyInOutbox(facts);
+const isHeld = ({ shop, services, held, isFrozen }) => {
+  const has = services.map((disk) =>
+    isFrozen ? disk.frozen > 0 : shop.calls.some(({ call }) => recordOf(disk, call.order)?.state === 'applied'),
+  );
+  return has[0] === (held !== 'money') && has[1] === (held !== 'stock');
+};
 const arrivals = ({ past, named, order }, ...types) =>
   toArray(past.steps).filter((step) => {
     const message = arrivalIn(step)?.message;
@@ -85,6 +91,8 @@ const checks = {
   waits: isUnfinished,
   'waits.because': isUnfinished,
   'waits.reason': isUnfinished,
+  held: (facts) => isRunning(facts.named) && isHeld(facts),
+  'held.stopped': (facts) => !isRunning(facts.named) && isHeld(facts),
   inOutbox: isOnlyInOutbox,
   'inOutbox.because': isOnlyInOutbox,
   'inOutbox.reason': isOnlyInOutbox,

@@ -51,7 +51,7 @@ it('says that an order waits for its dead service, which does not seem to commit
   const crash = 'O order 2; run until A receives Do; crash O; run settled';
   const { says, because } = last(tell(runOf('saga', crash), entries[0].story).scenes).claim;
   const values = { order: 1, name: 'O' };
-  expect([says, because]).toEqual([say('story.waits', values), say('story.waits.because', values)]);
+  expect([says, because]).toMatchObject([say('story.waits', values), say('story.held.stopped', { held: 'both' })]);
   const { world } = runOf('saga', `${crash}; start O`).head;
   expect(story.place(world.processes[0], world).stance).toEqual([say('story.saving')]);
 });

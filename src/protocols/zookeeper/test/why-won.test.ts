@@ -9,14 +9,21 @@ function reason(disks, commands = 'start all', more = 'seed: 1') {
   return reasonForWin(zookeeperEntry, frontMatter, `${commands}; run serving`);
 }
 const [short, long, longest] = ['1.1', '1.2', '1.3'].map((zxid) => [zxid, 1]);
+const tie = (first, second, more = {}) => ({
+  tie: { first, second, count: 2, by: 'write', epoch: 1, zxid: '1.2', ...more },
+});
 
 describe('the reason for a win in ZooKeeper', () => {
   it.each([
     ['all logs are equal', [short, short, short], { id: { name: 'S3', count: 3, areAll: true } }],
-    ['one log is the newest', [long, short, short], { zxid: { name: 'S1', zxid: '1.2', isWrite: true } }],
-    ['S1 has the log of the winner', [long, short, long], { tie: { name: 'S3', rival: 'S1' } }],
-    ['S2 and S1 have the log of the winner', [long, long, short, long], { tie: { name: 'S4', rival: 'S2' } }],
-    ['only an epoch is older', [short, ['1.1', 2], ['1.1', 2]], { tie: { name: 'S3', rival: 'S2' } }],
+    ['one log is the newest', [long, short, short], { zxid: { name: 'S1', zxid: '1.2' } }],
+    ['S1 has the log of the winner', [long, short, long], tie('S1', 'S3')],
+    ['S2 and S1 have the log of the winner', [long, long, short, long], tie('S1', 'S2', { count: 3 })],
+    [
+      'only an epoch is older',
+      [short, ['1.1', 2], ['1.1', 2]],
+      tie('S2', 'S3', { by: 'epoch', epoch: 2, zxid: '1.1' }),
+    ],
     ['one epoch is the newest', [['1.2', 2], long, long], { epoch: { name: 'S1' } }],
     ['the newest epoch has the shortest log', [['1.1', 2], long, long], { epochFirst: { rival: 'S2' } }],
     ['an older epoch has the largest zxid', [['1.2', 2], ['1.1', 2], longest], { epochFirst: { rival: 'S3' } }],
@@ -32,7 +39,7 @@ describe('the reason for a win in ZooKeeper', () => {
 
   it.each([
     [longest, { late: { name: 'S2', rival: 'S3' } }],
-    [short, { tie: { name: 'S2', rival: 'S1' } }],
+    [short, tie('S1', 'S2')],
   ])('calls a vote late only if it is better: %j', (third, expected) =>
     expect(reason([long, long, third], 'start S1 S2; run leaderElected; start S3')).toEqual(expected),
   );

@@ -53,6 +53,7 @@ export const sharedTruths: Told<Paxos>['lasting'] = {
       .slice(dropped)
       .some(({ effects }) => effects.some((each) => each.type === 'send' && each.message.type === what));
   },
+  'story.copy': ({ interventions }) => toArray(interventions).some(({ act }) => act.type === 'duplicate'),
   'because.lostClient': losesClients,
   'because.nothingChosen': (past, values) =>
     losesClients(past, values) &&

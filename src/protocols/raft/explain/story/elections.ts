@@ -5,14 +5,15 @@ import type { Effect } from '../../../../engine/kernel/protocol';
 import { actorOf, arrivalIn, worldAt } from '../../../../engine/kernel/run';
 import type { Sentence } from '../../../../engine/kernel/sentence';
 import { slice, toArray } from '../../../../engine/kernel/vector';
-import { isRunning, nameIn, processOf } from '../../../../engine/kernel/world';
+import { nameIn, processOf, type World } from '../../../../engine/kernel/world';
+import { absentVoters } from '../../../shared/absent-voters';
 import { lastPosition } from '../../model/log';
-import { isVoter } from '../../model/members';
+import { votersOf } from '../../model/members';
 import type { Raft } from '../../model/state';
-import { membersOf } from '../cluster';
+import { membersOf, type Server, stableOf } from '../cluster';
 import { beforeRun, repairSince } from './first-disks';
 import type { ClaimKind } from './kinds';
-import { areEnough } from './overview';
+import { areEnough, reachedBy, reachesMajority } from './overview';
 import { say } from './say';
 
 const replaces: readonly ClaimKind[] = [
@@ -45,28 +46,53 @@ export const elections: Elections<Raft> = {
     // A term from before the run may have had a winner, even if it has left no entry.
     const { newestEra } = beforeRun(past.setup);
     const followsFailure = Math.max(Number(previous?.facts.term ?? 0), newestEra) < term - 1;
+    const own = attempts.findLast((each) => each.by === win.process && each.term === term);
     return {
       says: say('claim.leads', { name: nameIn(past, win.process), term }),
       because: whyWon(past, win, attempts, { term, followsFailure }),
-      absent: previous === undefined ? newerButDown(past, win) : null,
+      absent: own?.askedBy === null ? whoWasAbsent(past, win, own, previous?.process) : null,
     };
   },
   repair: repairSince,
 };
 
-/** At the first win of a run, all logs are still those of its start. */
-function newerButDown(past: Past<Raft>, { process, step }: Win): Absent | null {
-  const world = worldAt(past, step);
-  const [newest] = past.setup.processes
-    .filter(({ id }) => id === process || (isVoter(past.setup.config.members, id) && !isRunning(processOf(world, id))))
-    .map(({ id, stable }) => ({ id, ...lastPosition(stable.log) }))
-    .toSorted((a, b) => b.term - a.term || b.index - a.index || Number(b.id === process) - Number(a.id === process));
-  return newest === undefined || newest.id === process ? null : { process: newest.id, newer: 'log' };
+/** A voter can stop while its vote is on its way. */
+function whoWasAbsent(
+  past: Past<Raft>,
+  win: Win,
+  { yes }: Attempt,
+  formerLeader: ProcessId | undefined,
+): Absent | null {
+  const world = worldAt(past, win.step - 1);
+  const voters = votersOf(membersOf(world, win.process)).filter((id) => !yes.includes(id));
+  return absentVoters(world, {
+    winner: processOf(world, win.process) as Server,
+    voters,
+    formerLeader,
+    compare: compareLogs,
+  });
+}
+
+function compareLogs(first: Server, second: Server): number {
+  const [a, b] = [lastPosition(stableOf(first).log), lastPosition(stableOf(second).log)];
+  return a.term - b.term || a.index - b.index;
+}
+
+/** Whether the log of every other voter in reach was too old for a majority. Then the order of the timeouts did not matter. */
+function hasOnlyFitLog(world: World<Raft>, winner: ProcessId): boolean {
+  const reached = reachedBy(world, winner);
+  const isTooOld = (id: ProcessId): boolean => {
+    const own = processOf(world, id) as Server;
+    const willing = reachedBy(world, id).filter((voter) => compareLogs(processOf(world, voter) as Server, own) <= 0);
+    return reachesMajority(world, id) && !areEnough(membersOf(world, id), willing);
+  };
+  return reached.length > 1 && reached.every((id) => id === winner || isTooOld(id));
 }
 
 /** A server asks for the votes of a term. Its pre-vote is a part of the attempt. */
 interface Attempt {
   readonly by: ProcessId;
+  readonly step: number;
   readonly term: number;
   /** The leader that has told it to ask. Null if its timeout has ended. */
   readonly askedBy: ProcessId | null;
@@ -83,7 +109,8 @@ function attemptsIn({ steps }: Past<Raft>, from: number, to: number): readonly A
     const rules = step.effects.flatMap((effect) => (effect.type === 'because' ? effect.rule : []));
     // Any other message makes a candidate only at the end of its pre-vote.
     const term = arrival && !rules.includes('told-to-campaign') ? null : termAskedIn(step.effects);
-    if (term !== null) attempts.push({ by: actor, term, askedBy: arrival?.from ?? null, yes: [actor], tooOld: [] });
+    if (term !== null)
+      attempts.push({ by: actor, step: step.index, term, askedBy: arrival?.from ?? null, yes: [actor], tooOld: [] });
     const answer = rules.includes('vote-granted') ? 'yes' : rules.includes('vote-refused') ? 'tooOld' : null;
     if (answer === null) continue;
     attempts.findLast((each) => each.by === arrival?.from && each.term === arrival.message.term)?.[answer].push(actor);
@@ -102,7 +129,7 @@ function termAskedIn(effects: readonly Effect<Raft>[]): number | null {
 
 function whyWon(
   past: Past<Raft>,
-  { process: winner }: Win,
+  { process: winner, step }: Win,
   attempts: readonly Attempt[],
   { term, followsFailure }: { readonly term: number; readonly followsFailure: boolean },
 ): Sentence | null {
@@ -121,6 +148,12 @@ function whyWon(
   // A server that the start has left behind asks for a term that is over.
   const { newestEra } = beforeRun(past.setup);
   const rival = earlier.find((each) => each.term === term || (!followsFailure && each.term <= newestEra));
-  if (rival !== undefined) return say('won.votes', { rival: nameIn(past, rival.by) });
+  const world = worldAt(past, step - 1);
+  if (rival !== undefined) {
+    const wasAlone = !reachesMajority(worldAt(past, rival.step), rival.by);
+    const cause = wasAlone ? 'cut' : processOf(world, rival.by)?.status === 'up' ? 'votes' : 'stopped';
+    return say('won.votes', { rival: nameIn(past, rival.by), cause });
+  }
+  if (!followsFailure && hasOnlyFitLog(world, winner)) return say('won.onlyLog', { name });
   return followsFailure ? say('won.again', { name, failed: term - 1 }) : say('won.first', { name });
 }

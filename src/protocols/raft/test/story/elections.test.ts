@@ -8,7 +8,7 @@ it.each([
   [
     '',
     'partition S1 S2 S3 / S4 S5',
-    'S2 leads term 2. S5 only thinks that it leads. | S2 won because it timed out first. Writes stopped for 180 ms.',
+    'S2 leads term 2. S5 only thinks that it leads. | S2 won because it timed out first. S4 and S5 were cut off. Writes stopped for 180 ms.',
   ],
   ['', 'S5 transfer S2', 'S2 leads term 2. | S5 handed the leadership over to S2. Writes stopped for 21 ms.'],
   [
@@ -24,7 +24,7 @@ it.each([
   [
     `crash S5; isolate S2; ${timeOut('S2')}; run 2ms`,
     timeOut('S3'),
-    'S3 leads term 2. | S2 asked earlier, but collected too few votes. Writes stopped for 22 ms.',
+    'S3 leads term 2. | S2 asked earlier, but could reach no majority. S2 and S5 were out of reach.',
   ],
 ])('after "%s" and "%s", the last screen says who has won, and why', (script, commands, screen) => {
   expect(lastScreen('protocol: raft', script, commands)).toBe(screen);

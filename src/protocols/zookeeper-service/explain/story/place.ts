@@ -15,7 +15,13 @@ import { say, shown } from './say';
 
 const cached = placeCache<Service>();
 const namingNewest = oncePer((usual: Place): Place => ({ ...usual, namesNewestEntry: true }));
-const withoutEpoch = oncePer((usual: Place): Place => ({ ...usual, kept: [] }));
+const withoutEpoch = oncePer(
+  (usual: Place): Place => ({
+    ...usual,
+    kept: [],
+    ...(usual.role === 'leads' && { stance: [say('stage.standalone')] }),
+  }),
+);
 const asReadOnly = oncePer((usual: Place): Place => ({ ...usual, stance: [say('stance.readOnly')] }));
 
 export function place(process: Process<Service>, world: World<Service>): Place {

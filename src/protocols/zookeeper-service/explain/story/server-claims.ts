@@ -23,7 +23,12 @@ export function ensembleClaim(event: Event, milestone: string, facts: Facts): Cl
     const isFirst = lastBefore(event, (each) => each.milestone === 'serving') === undefined;
     const { config } = world.setup;
     const kind = isStandalone(config) ? 'alone' : config.features.leaderServes ? 'quorum' : 'followers';
-    const serving = told(event, 'serving', { count, kind }, isFirst ? {} : { chapter: 'serving' });
+    const serving = told(
+      event,
+      'serving',
+      { count, kind },
+      isFirst ? {} : { chapter: kind === 'alone' ? 'alone' : 'serving' },
+    );
     return withOpenExpiries(event, isFirst ? serving : { ...serving, cause: electionCause(event) });
   }
   if (milestone === 'reconfigured') {

@@ -1,7 +1,9 @@
 import type { Ring } from '../../../../engine/contract/ring';
-import type { Story } from '../../../../engine/contract/story';
+import type { Past, Story } from '../../../../engine/contract/story';
 import { wordTerm } from '../../../../engine/contract/word-term';
+import type { ProcessId } from '../../../../engine/kernel/ids';
 import { worldAt } from '../../../../engine/kernel/run';
+import type { Sentence } from '../../../../engine/kernel/sentence';
 import { nameIn, type Process, processOf, type Running, type World } from '../../../../engine/kernel/world';
 import { ringOf } from '../../../shared/ring';
 import { electionResult, elections } from '../../../zookeeper/explain/story/elections';
@@ -13,6 +15,7 @@ import type { ZooKeeper } from '../../../zookeeper/model/state';
 import { isConnected } from '../../model/client/state';
 import { clientOf, clientsIn, serversIn } from '../../model/servers-only';
 import type { Service } from '../../model/state';
+import { isStandalone } from '../../model/tree/members';
 import { hasLost, lastKnown, serves, sessionOf, tellerIn } from '../overview';
 import { buttons, usualRequest } from './buttons';
 import { claims } from './claims';
@@ -41,8 +44,16 @@ export const story: Story<Service> = {
     milestone: elections.milestone,
     withFate: elections.withFate ?? [],
     replaces: [...elections.replaces, 'serving', 'rejoins', 'connected.again'],
-    result: (past, win) => electionResult(serversIn(worldAt(past, win.step)), win),
+    result: (past, win) =>
+      isStandalone(past.setup.config)
+        ? { says: servesAlone(past.head.world, win.process), because: null }
+        : electionResult(past as unknown as Past<ZooKeeper>, (step) => serversIn(worldAt(past, step)), win),
     repair: (past, since) => repairBetween(serversIn(worldAt(past, since)), serversIn(past.head.world)),
+  },
+  standing({ head: { world } }) {
+    if (!isStandalone(world.setup.config)) return undefined;
+    const server = world.processes.find((each) => each.status === 'up' && serves(each));
+    return server ? servesAlone(world, server.id) : null;
   },
   keySentences,
   changedVoteCause: (process, before, after) =>
@@ -89,7 +100,12 @@ export const story: Story<Service> = {
     if (hasOnlyLateClients(world)) return ensemble.period(ensembleWorld(world));
     const teller = tellerIn(world);
     if (teller?.role?.type === 'leader' && teller.role.serves)
-      return { ...say('period.serving', { name: nameIn(world, teller.self) }), isUntimed: true };
+      return {
+        ...say(isStandalone(world.setup.config) ? 'period.alone' : 'period.serving', {
+          name: nameIn(world, teller.self),
+        }),
+        isUntimed: true,
+      };
     // Nobody can write during the outage that follows, so the first few milliseconds would say too little.
     return world.processes.some(serves) ? { ...say('period.vacant'), isUntimed: true } : say('period.outage');
   },
@@ -108,6 +124,10 @@ export const story: Story<Service> = {
     return { says: say('stage.release'), did: say('stage.released', { name }), command: `${name} release` };
   },
 };
+
+/** A standalone server has no election and no epoch. */
+const servesAlone = (world: World<Service>, id: ProcessId): Sentence =>
+  say('claim.serving', { name: nameIn(world, id), kind: 'alone' });
 
 /** What a recipe shows while another client holds what it wants. */
 const waiting = ['waits', 'follows', 'standsBy'];

@@ -21,6 +21,7 @@ import { reportsWholeLog, restingOn, wholeLog } from './basis';
 import type { Claim } from './kinds';
 import { whyMajority, withoutObservers } from './majority';
 import { type Overtaken, overtakenBy } from './overtaken';
+import { overturned } from './overturned';
 import {
   beats,
   countsLog,
@@ -304,12 +305,14 @@ export function best(
   const isLateRival = (id: ProcessId): boolean =>
     id > candidate && !voters.includes(id) && !isCut(world, id, candidate);
   const contest = contestIn(world, votes, winner, overtaken);
+  const overturn = overturned(world, winner, overtaken);
   return claimOf('best', candidate, values, {
-    says: { ...say('claim.best', values), listId: 'zookeeper.story.claim.favourite' },
+    says: overturn?.says ?? { ...say('claim.best', values), listId: 'zookeeper.story.claim.favourite' },
     because:
       whyUnanswered(world, candidate) ??
       (voters.every((id) => isCut(world, id, candidate)) ? surprise('candidateCut', values) : null) ??
       noWeight(world, votes, winner) ??
+      overturn?.because ??
       whyNewerLogLoses(world, candidate) ??
       byEpoch(world, votes, winner) ??
       (isSlow ? surprise('slowVotes') : (byEpochStart(winner, contest) ?? byOrder(world, isTie))),
@@ -365,7 +368,7 @@ function rivalOf(world: World<ZooKeeper>, votes: readonly Vote[], winner: Vote, 
     null,
   );
   if (rival === null || larger.length === 0) return rival;
-  const former = overtaken?.(rival.leader);
+  const former = overtaken?.favouriteOver(rival.leader);
   return others.find((vote) => vote.leader === former && beats(world, vote, rival)) ?? rival;
 }
 

@@ -1,16 +1,22 @@
 import type { ElectionResult, Elections, Win } from '../../../../engine/contract/elections';
-import type { ProcessId } from '../../../../engine/kernel/ids';
+import type { Past } from '../../../../engine/contract/story';
+import type { ProcessId, StepIndex } from '../../../../engine/kernel/ids';
 import { worldAt } from '../../../../engine/kernel/run';
 import type { Sentence } from '../../../../engine/kernel/sentence';
+import { toArray } from '../../../../engine/kernel/vector';
 import { isRunning, nameIn, processOf, type World } from '../../../../engine/kernel/world';
+import { absentVoters } from '../../../shared/absent-voters';
 import { supportersOfProposal } from '../../model/election/election';
 import { isBetter } from '../../model/election/vote';
 import type { Vote } from '../../model/messages';
 import { weightOf } from '../../model/quorum-verifier';
 import type { ZooKeeper } from '../../model/state';
-import { shortZxid, startsEpoch } from '../../model/zxid';
-import { contextOf, placeOf, voteOf } from '../ensemble';
-import { newerButDown, repairBetween } from './first-disks';
+import { noZxid, shortZxid, startsEpoch } from '../../model/zxid';
+import { contextOf, placeOf, type Server, voteOf } from '../ensemble';
+import { configOf } from '../voter-lists';
+import { compareLogs } from './committed';
+import { epochStartOf } from './epoch-start';
+import { endOf, repairBetween } from './first-disks';
 import type { ClaimKind } from './kinds';
 import { isCut } from './overview';
 import { say } from './say';
@@ -31,22 +37,45 @@ export const elections: Elections<ZooKeeper> = {
   milestone: 'serving',
   replaces,
   withFate: ['survives', 'lost'] satisfies ClaimKind[],
-  result: (past, win) => electionResult(worldAt(past, win.step), win),
+  result: (past, win) => electionResult(past, (step) => worldAt(past, step), win),
   repair: (past, since) => repairBetween(worldAt(past, since), past.head.world),
 };
 
-/** `world` is the one in which the winner begins to serve. */
-export function electionResult(world: World<ZooKeeper>, { process }: Win): ElectionResult {
+type Milestones = Pick<Past<ZooKeeper>, 'milestones'>;
+
+/** `worldOf` gives the servers after a step. */
+export function electionResult(
+  past: Milestones,
+  worldOf: (step: StepIndex) => World<ZooKeeper>,
+  win: Win,
+): ElectionResult {
+  const { process } = win;
+  const world = worldOf(win.step);
   const epoch = contextOf(processOf(world, process))?.stable.currentEpoch ?? 0;
+  const earlier = toArray(past.milestones).filter(({ step }) => step < win.step);
+  const elected = earlier.findLast((each) => each.milestone === 'leaderElected' && each.process === process);
+  // Once it serves, the disk of the winner has the new epoch.
+  const then = worldOf(elected?.step ?? win.step);
+  const winner = processOf(then, process) as Server;
+  const because = whyWon(past, world, process, epoch);
+  const end = endOf(winner.disk.stable);
   return {
     says: say('claim.serves', { name: nameIn(world, process), epoch }),
-    because: whyWon(world, process, epoch),
-    absent: newerButDown(world, process),
+    because,
+    detail:
+      because?.values.hasLed !== undefined && end !== noZxid ? say('result.logEnd', { zxid: shortZxid(end) }) : null,
+    absent: absentVoters(then, {
+      winner,
+      voters: configOf(then, process).voters,
+      formerLeader: earlier.findLast(({ milestone }) => milestone === 'serving')?.process,
+      compare: then.setup.config.variant === 'paper' ? () => 0 : compareLogs,
+      newer: (server) => (endOf(server.disk.stable) > end ? 'log' : 'epoch'),
+    }),
   };
 }
 
 /** Compares the first vote of the winner with the best first vote of the others. */
-function whyWon(world: World<ZooKeeper>, winner: ProcessId, epoch: number): Sentence | null {
+function whyWon(past: Milestones, world: World<ZooKeeper>, winner: ProcessId, epoch: number): Sentence | null {
   const context = contextOf(processOf(world, winner));
   if (context === null) return null;
   const { config, election } = context;
@@ -73,9 +102,22 @@ function whyWon(world: World<ZooKeeper>, winner: ProcessId, epoch: number): Sent
   // A vote of an older epoch can have the zxid of the winner, and the second one a smaller zxid.
   if (others.some(({ zxid }) => zxid === own.zxid && zxid > second.zxid)) return null;
   if (second.zxid < own.zxid)
-    return say('won.zxid', { name, zxid: shortZxid(own.zxid), isWrite: !startsEpoch(own.zxid) });
-  if (others.some(({ peerEpoch, zxid }) => peerEpoch !== own.peerEpoch || zxid !== own.zxid))
-    return say('won.tie', { name, rival });
+    return startsEpoch(own.zxid)
+      ? say('won.epochStart', { name, ...epochStartOf(past, winner, own.zxid) })
+      : say('won.zxid', { name, zxid: shortZxid(own.zxid) });
+  const behind = others.filter(({ peerEpoch, zxid }) => peerEpoch !== own.peerEpoch || zxid !== own.zxid);
+  if (behind.length > 0) return tie(world, [own, ...others.filter((vote) => !behind.includes(vote))], behind);
   const count = others.length + 1;
   return say('won.id', { name, count, areAll: count === world.processes.filter(isRunning).length });
+}
+
+/** The id has decided only among the best votes. By now the cards show equal logs, so this says what the others lacked. */
+function tie(world: World<ZooKeeper>, best: readonly Vote[], behind: readonly Vote[]): Sentence {
+  const [{ zxid, peerEpoch: epoch }] = best as [Vote];
+  const ids = best.map(({ leader }) => leader).sort((a, b) => a - b);
+  const [first = '', second = ''] = ids.map((id) => nameIn(world, id));
+  const byZxid = behind.every((vote) => vote.zxid < zxid);
+  const byEpoch = behind.every(({ peerEpoch }) => peerEpoch < epoch);
+  const by = byZxid && !startsEpoch(zxid) ? 'write' : byEpoch ? 'epoch' : byZxid ? 'zxid' : 'both';
+  return say('won.tie', { first, second, count: best.length, by, epoch, zxid: shortZxid(zxid) });
 }

@@ -105,6 +105,8 @@ const isStillBacked = ({ kind, actor, contest, because }: Claim, { backed = [] }
 const isSameCount = (own: Claim, later: Claim): boolean =>
   candidateOf(own) === candidateOf(later) && (own.contest !== null || later.contest === null);
 
+const overturns: OneLine = ({ because }) => say('claim.late.best', because?.values);
+
 function voting(whyBest: OneLine): KeySentences<Kind> {
   const counting: KeySentence<Kind> = {
     covers: ['enough', 'counted', 'votes'],
@@ -116,9 +118,9 @@ function voting(whyBest: OneLine): KeySentences<Kind> {
     'start.equal': { covers: ['votes'] },
     'start.differ': { covers: ['votes'] },
     votes: { isBrief: true },
-    best: { ...counting, says: whyBest, saysUnusual: naming({ slowVotes: line('slowVotes') }) },
+    best: { ...counting, says: whyBest, saysUnusual: naming({ slowVotes: line('slowVotes'), overturns }) },
     enough: { ...counting, says: line('enough'), saysUnusual: naming({ countsLater: line('countsLater') }) },
-    counted: { says: (claim) => whyBest(claim) ?? claim.says, isBrief: true },
+    counted: { says: (claim) => whyBest(claim) ?? claim.says, saysUnusual: naming({ overturns }), isBrief: true },
   };
 }
 

@@ -13,10 +13,11 @@ import type { Transaction } from '../../model/messages';
 import type { Switch } from '../../model/rules';
 import type { LearnerHandler, ZooKeeper } from '../../model/state';
 import { syncInput } from '../../model/synchronization/leader';
-import { counterOf, epochOf, noZxid, shortZxid, type Zxid } from '../../model/zxid';
+import { counterOf, epochOf, noZxid, shortZxid, startsEpoch, type Zxid } from '../../model/zxid';
 import { contextOf, leaderKnownTo, logOf, placeOf, type Server } from '../ensemble';
 import { reportsWholeLog, restingOn, wholeLog } from './basis';
 import { sharedLength } from './committed';
+import { epochStartOf } from './epoch-start';
 import { ageOf } from './first-disks';
 import { hasKeptWrite } from './kept-write';
 import type { Claim } from './kinds';
@@ -270,8 +271,13 @@ function tell(past: Past<ZooKeeper>, lead: Lead, handler: LearnerHandler): Claim
           ? 'drop'
           : usual;
   const rules: readonly Switch[] = hasDropped ? ['commit-before-apply'] : why === 'snapshot' ? wholeLog : [];
-  const text = why === 'empty' ? 'snapshot' : why;
-  const reason = say(`because.sync.${text}`, way === 'equal' ? { epoch: role.epoch } : { name, zxid, ...range });
+  const start =
+    why === 'snapshot' && lastZxid !== noZxid && startsEpoch(lastZxid) ? epochStartOf(past, sid, lastZxid) : null;
+  const text = start ? 'epochStart' : why === 'empty' ? 'snapshot' : why;
+  const reason = say(
+    `because.sync.${text}`,
+    way === 'equal' ? { epoch: role.epoch } : { name, zxid, ...range, ...start },
+  );
   const fewer = lost && hasDropped && handler.syncMode === 'TRUNC' ? whyFewer(world, lead, sid, lost) : null;
   const actor = way === 'equal' ? null : way === 'missing' ? lead.id : sid;
   return claimOf(`sync.${told}`, actor, way === 'equal' ? { name } : values, {

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { lastScreen } from '../../../../../test/play/judged/last-screen';
+import { saidIn } from '../../../shared/test/said';
 
 it.each([
   [
@@ -24,13 +25,13 @@ it.each([
     'servers: 5',
     '',
     'partition S1 S2 S3 / S4 S5',
-    'S3 leads epoch 2. | S3’s voters had the same log, so the largest id won. Writes stopped for 10 s.',
+    'S3 leads epoch 2. | S3’s voters had the same log, so the largest id won. S4 and S5 were cut off.',
   ],
   [
     'servers: 5',
     '',
     'crash leader; crash leader',
-    'S3 leads epoch 3. | All three had the same log, so the largest id won. Writes stopped for 340 ms.',
+    'S3 leads epoch 3. | All three had the same log, so the largest id won. S4 and S5 were down.',
   ],
   [
     'servers: 3',
@@ -42,7 +43,7 @@ it.each([
     'servers: 5',
     'crash S4; S5 create /a; run settled; crash S3; crash S5; run settled',
     'start S4',
-    'S2 leads epoch 2. | S2 and S1 had the same log, so the larger id won. Writes stopped for 270 ms.',
+    'S2 leads epoch 2. | Only S1 and S2 voted with write 1.1. The larger id won. S3 and S5 were down.',
   ],
   [
     'servers: 3',
@@ -60,7 +61,19 @@ it.each([
     'servers: 5',
     'crash S5; crash S4; crash S3; run settled; start S3; run leaderElected',
     'start S5',
-    'S3 leads epoch 2. | S3 won because the better vote of S5 came too late. Writes stopped for 270 ms.',
+    'S3 leads epoch 2. | S3 won because the better vote of S5 came too late. S4 was down.',
+  ],
+  [
+    'servers: 5',
+    'S5 create /a; run settled; partition S1 S2 S3 / S4 S5; run settled; crash S2; run settled; start S2; run 1ms',
+    'heal',
+    'S3 leads epoch 3. | S3 led epoch 2, so it voted with the largest zxid, 2.0. Its log ended at 1.1.',
+  ],
+  [
+    'servers: 1; clients: 1',
+    'crash S1; run 5s',
+    'start S1',
+    'S1 serves clients on its own. | C1 continues its session on S1. Writes stopped for 3.1 s.',
   ],
   ['servers: 1', 'crash S1', 'start S1', 'S1 leads epoch 2. | Writes stopped for 210 ms.'],
 ])('with %s and "%s", the last screen after "%s" says who has won, and why', (setup, script, commands, screen) => {
@@ -89,3 +102,17 @@ it.each([
 ])('the last screen has other news if %s', (_, script, commands, screen) => {
   expect(lastScreen('servers: 5', script, commands)).toBe(screen);
 });
+
+const overturnsIn = (setup, commands) =>
+  saidIn(setup, commands.replaceAll('; ', '\n'))
+    .claims.filter(({ because }) => because?.surprise === 'overturns')
+    .map(({ says, because }) => ({ ...says.values, ...because.values }));
+
+it.each([
+  ['start S1 S2 S3; run 100ms; start S4', [{ name: 'S4', former: 'S3', by: 'id', isOver: true }]],
+  // No majority had voted yet, or its winner was already elected.
+  ['start S1 S2; run 100ms; start S4', []],
+  ['start S1 S2 S3; run leaderElected S3; run 5ms; start S4', []],
+])('a late vote overturns a majority only during the final wait: %s', (commands, expected) =>
+  expect(overturnsIn('servers: 5\nstart: none', `${commands}; run settled`)).toEqual(expected),
+);

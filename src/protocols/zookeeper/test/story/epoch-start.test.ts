@@ -19,7 +19,7 @@ it('explains such a zxid on a server that has got it with a snapshot', () =>
   expect(afterEpochStart('wipe S3\nstart S3', 'crash S3', 'crash S2\nstart S2', 'start S3')).toEqual(
     expect.arrayContaining([
       'Its log ends with 1.1. Its snapshot has zxid 2.0, which only marks an epoch.',
-      'Its last zxid is 2.0, and S2 cannot send a DIFF from there.',
+      'Its zxid 2.0 is the start of epoch 2. S2 cannot send a DIFF from there.',
     ]),
   ));
 

@@ -15,12 +15,12 @@ describe('the exact words of the ZooKeeper story', () => {
 
   const chinese = ({ id, values }: Sentence): string => createTranslator('zh-CN')(id, values);
 
-  it('does not say in Chinese that followers are synchronized while their cards say that they still are at it', () => {
+  it('does not say in Chinese that followers are synchronized while their cards say that they still join', () => {
     const run = [...settled(5), 'S1 create /a', 'run settled', 'crash leader', 'run until serving'];
     const { trace } = performanceOf(run.join('\n'));
     const { world } = trace.head;
     const cards = world.processes.flatMap((server) => story.place(server, world).stance);
-    expect(cards.flatMap((each) => ('id' in each ? chinese(each) : []))).toContain('同步中');
+    expect(cards.flatMap((each) => ('id' in each ? chinese(each) : []))).toContain('加入 S4');
     const said = story.claims(trace).flatMap(({ says, because }) => [says, because ?? says].map(chinese));
     expect(said.join()).toContain('开始对外服务');
     expect(said.join()).not.toContain('同步');

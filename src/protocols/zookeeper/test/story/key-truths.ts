@@ -127,6 +127,7 @@ const checks: Record<string, Check> = {
     ),
   ),
   'line.silent': all(decides('leaderSilent'), votesForItself),
+  'claim.late.best': lasts(lastingTruths['zookeeper.story.claim.late.best']),
   'line.slowVotes': lasts(lastingTruths['zookeeper.story.claim.best']),
   'line.countsLater': lasts((world, { name }) => suffices(world, votesFor(world, name))),
   'line.rejoin': eachRejoining(
@@ -180,11 +181,11 @@ const routineClaims =
 const routineReasons = `majority groups enoughLeft stillLeads cut heal.all heal.some heal.none heal.reach emptyDisk emptyLog logEnds
   logEndsBeforeEpoch epochStart
   noticed silent votes vote tie paper notCounted counted elected promised fetched orders serves follows observes regained
-  sync.equal sync.hasAll sync.missing sync.snapshot sync.inSnapshot
+  sync.equal sync.hasAll sync.missing sync.snapshot sync.inSnapshot sync.epochStart
   proposes forwards proposed unheard several committed inEveryQuorum committedByGroups`;
 /** These only explain a surprise that the key sentence names. */
 const explanations = `cutOff left.quorumLost stranded disconnects misled sync.drop sync.dropped sync.newEpoch survives lost
-  notVotedOut notServing unknown dropsRequest`;
+  overturns notVotedOut notServing unknown dropsRequest`;
 
 /** The texts that playing may leave out. A drop is left out only behind the line that tells it. */
 export const routineIds = [

@@ -144,6 +144,7 @@ export const firstReasons: Readonly<Record<string, Truth>> = {
   'zookeeper.story.because.slowDisk': (world, { name, zxid }) =>
     (named(world, name)?.disk.slowness ?? 1) > 1 && suffices(world, onDisks(world, zxid)),
   'zookeeper.story.because.sync.snapshot': (world, { name, learner }) => sendsSnapshot(world, name, learner),
+  'zookeeper.story.because.sync.epochStart': (world, { name, learner }) => sendsSnapshot(world, name, learner),
   'zookeeper.story.because.sync.cannotGoBack': (world, { name, learner }) =>
     world.setup.config.safeTruncation && sendsSnapshot(world, name, learner),
   'zookeeper.story.because.sync.inSnapshot': (world, { name, learner, zxid }) => {

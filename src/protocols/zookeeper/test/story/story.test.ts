@@ -131,7 +131,7 @@ describe('the story of a ZooKeeper run', () => {
       ...returns,
     );
     expect(said[said.indexOf('S6 needs a snapshot.') + 1]).toBe(
-      'Its last zxid is 2.0, and S5 cannot send a DIFF from there.',
+      'It led epoch 2, so its zxid is 2.0. S5 cannot send a DIFF from there.',
     );
   });
 

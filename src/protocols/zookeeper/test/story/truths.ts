@@ -145,6 +145,8 @@ export const lastingTruths: Readonly<Record<string, Truth>> = {
     voters(world).filter((server) => isRunning(server) && 'looking' in server.state.value).length > 0,
   'zookeeper.story.claim.best': (world, { name }) =>
     votesFor(world, name).length > 1 && machine(world, name)?.context.role?.type !== 'learner',
+  'zookeeper.story.claim.late.best': (world, { name, former, isOver }) =>
+    votesFor(world, name).length > 1 && !(isOver && suffices(world, votesFor(world, former))),
   'zookeeper.story.claim.outdated': (world, { name, leader }) => {
     const role = machine(world, name)?.context.role;
     return votesFor(world, name).length > 1 && role?.type === 'learner' && role.leader === named(world, leader)?.id;
