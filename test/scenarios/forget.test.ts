@@ -121,15 +121,8 @@ describe('the story tells the loss, the step that went otherwise and the harm', 
       raft,
       'isolate S3; S1 set x 1; run 30ms; crash S1; forget S2 entry; start S2; heal; timer S3 electionTimeout in 0ms; run 50ms',
       'S2 restarts without its last entry. | That was the entry at index 2.',
-      'S2 votes for S3 in term 2. | With the entry that it forgot, it would have refused: the log of S3 is older.',
-      'x = 1 was committed, but S3 leads without it. | S2 had forgotten an entry. That is why the log must be on disk.',
+      'x = 1 was committed, but S3 leads without it. | S3 won with the votes of S2, S3.',
     ));
-
-  it('but not of a vote for a candidate that has forgotten the entry only after its request', () => {
-    const lines =
-      'forget S1 entry; start S1; timer S2 electionTimeout in 0ms; run until S2 sends RequestVote; forget S2 entry; run 30ms';
-    expect(played(raft, lines).said.join()).not.toContain('would have refused');
-  });
 
   it('of a forgotten promise', () =>
     tells(
@@ -137,7 +130,7 @@ describe('the story tells the loss, the step that went otherwise and the harm', 
       'P1 propose x; run until P1 proposing; delay all Accept P1 -> A2 by 100ms; P2 propose y; run until P2 proposing; delay all Accept P2 -> A2 by 400ms; forget A2 promise; start A2; run 1s',
       'A2 restarts without its promise. | It had promised ballot 2.',
       'A2 has forgotten promise 2, and accepts ballot 1. | x is chosen, and nobody knows it yet.',
-      'x was chosen, and now y is chosen too. | A2 had forgotten its promise. That is why a promise must be on disk.',
+      'x was chosen, and now y is chosen too. | ',
     ));
 
   it('of a forgotten ballot', () =>
@@ -153,7 +146,7 @@ describe('the story tells the loss, the step that went otherwise and the harm', 
       twoPhase.replace('\n---', '\nconfig: {variant: presumed-commit}\n---'),
       'run decided; isolate P2; run until P1 committed; forget C record; start C; run 1s',
       'C stops and forgets its last record. | That was the record “commit”.',
-      'P1 and P3 commit, but C aborts. | C had forgotten its record “commit”. That is why it must be on disk.',
+      'P1 and P3 commit, but C aborts. | ',
     ));
 
   it('and does not pretend that an empty disk has lost something', () =>

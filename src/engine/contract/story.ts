@@ -118,8 +118,6 @@ export interface StorySentence extends Sentence {
   readonly listId?: string;
   /** Its form inside another sentence, which has more room than a card. */
   readonly quoteId?: string;
-  /** Its form without the prediction, for a run outside the protocol's assumptions. */
-  readonly factId?: string;
   /** It tells harm in words that no later act can make false. */
   readonly isLasting?: boolean;
 }
@@ -156,6 +154,8 @@ export interface Claim<Kind extends string = string> {
   readonly cause?: Cause | undefined;
   /** Its reason is the cause of a timeout or of a lasting wait, so no key sentence may hide it. */
   readonly namesCause?: true;
+  /** An assumption of the protocol is broken, so it has only what is proved. */
+  readonly statesOnly?: true;
   /** Its reason says how long writes stopped, so the client does not repeat that. */
   readonly namesOutage?: boolean;
   /** Its sentence leaves the receivers to the stage. A report names them, from `about`. */

@@ -44,13 +44,13 @@ rule('a broken property stays, in words that are still true', [
   [
     twoPhase,
     'C transfer 10; rest; wipe P3; start P3; rest; C transfer 10',
-    /^Alarm: All accounts had 300 together\. Now they have 290\. \| The disk of P3/,
+    /^Alarm: All accounts had 300 together\. Now they have 290\. \| $/,
   ],
   [raft, twoClusters, /^Alarm: Two clusters accept writes/],
   [
     raft,
     `${twoClusters}; crash S3`,
-    /^Alarm: Earlier: x = 1 was committed, but S3 leads without it\. \| S3 was forced/,
+    /^Alarm: Earlier: x = 1 was committed, but S3 leads without it\. \| S3 won with its own vote alone\.$/,
   ],
   [
     zookeeper,
@@ -64,7 +64,7 @@ rule('a lost write stays', [
   [
     'protocol: saga',
     'O order 2; rest; wipe O; start O; rest; O order 1',
-    /^Alarm: “buy 2 items” is partly lost: O .* The disk of O was erased\.$/,
+    /^Alarm: “buy 2 items” is partly lost: O lacks its part/,
   ],
 ]);
 
@@ -77,7 +77,7 @@ rule('a process that is stuck comes before the result', [
   [
     twoPhase,
     'C transfer 10; rest; crash C; forget P2 record; start P2',
-    /^C has crashed, and P2 is blocked\. \| P2 was made to forget its last record/,
+    /^C has crashed, and P2 is blocked\. \| P1 and P3 have committed/,
   ],
   [twoPhase, 'isolate P3; rest; C transfer 10', / \| C waits for P3, which is behind the cut|^C waits for P3/],
   [
@@ -101,7 +101,7 @@ it('does not end on the votes of an election that nobody can win', () => {
 
 rule('no harm is reported only of a whole cluster', [
   [raft, 'forget S2 vote; start S2', /^No harm so far/],
-  [raft, 'crash S3; rest; forget S2 vote; start S2', /^S1 leads term 1\. \| S2 was made to forget its vote/],
+  [raft, 'crash S3; rest; forget S2 vote; start S2', /^S1 leads term 1\. \| S2 restarts without its vote/],
   [raft, 'isolate S3; forget S2 vote; start S2', /^S\d leads/],
 ]);
 
@@ -172,13 +172,13 @@ rule('the answer to a request stays', [
   ['protocol: paxos', 'P1 propose x; rest; P1 propose y', /^P1 wants y, but x is already chosen/],
 ]);
 
-rule('outside the assumptions, it gives no reason and makes no prediction', [
+rule('outside the assumptions, it gives only a proved reason and makes no prediction', [
   [
     zookeeper,
     'crash all; start S3 with voters S3; run 1s; crash S3; start all',
-    /^S3 leads epoch 3\. \| S3 was forced to count only itself\. The protocol’s guarantees/,
+    /^S3 leads epoch 3\. \| Among its voters, S3 had seen the newest epoch/,
   ],
-  [zookeeper, 'wipe S1; start S1; rest; S3 create /a', /^Write 1\.1 is committed\. \| The disk of S1 was erased/],
+  [zookeeper, 'wipe S1; start S1; rest; S3 create /a', /^Write 1\.1 is committed\. \| $/],
   [
     raft,
     'S1 set x 1; rest; crash all; start S1 with voters S1',

@@ -1,3 +1,4 @@
+import { brokenAssumptions } from '../contract/broken-assumptions';
 import type { ProtocolEntry } from '../contract/entry';
 import type { Claim } from '../contract/story';
 import { preferredLanguage } from '../i18n/languages';
@@ -23,7 +24,7 @@ export interface StoryFile {
     readonly to: Instant;
     readonly claims: readonly (Said & { readonly at: Instant; readonly step: number })[];
   }[];
-  /** The conclusion. Null if the run still goes on. */
+  /** The conclusion, whose reason ends with the broken assumptions. Null if the run still goes on. */
   readonly verdict: Said | null;
 }
 interface Said {
@@ -33,11 +34,25 @@ interface Said {
 
 type Options = Pick<WriteOptions, 'words' | 'language' | 'title' | 'range'> & { readonly notes: readonly SaidNote[] };
 
-export function storyOf(
+export function storyOf(trace: AnyTrace, entry: ProtocolEntry, options: Omit<Options, 'title'>): StoryFile {
+  const { chapters, verdict } = storyParts(trace, entry, options, (telling) => telling);
+  const outside = assumptionsIn(trace, options);
+  if (verdict === null || outside === null) return { chapters, verdict };
+  const { says, because } = verdict;
+  const both = because === null ? outside : options.words('story.end.both', { first: because, second: outside });
+  return { chapters, verdict: { says, because: both } };
+}
+
+function assumptionsIn(trace: AnyTrace, { words, range = wholeRun }: Omit<Options, 'title'>): string | null {
+  const line = brokenAssumptions(trace, clipped(trace, range).to);
+  return line && words(line);
+}
+
+function storyParts(
   trace: AnyTrace,
   entry: ProtocolEntry,
   options: Omit<Options, 'title'>,
-  abridge: (telling: Telling) => Telling = (telling) => telling,
+  abridge: (telling: Telling) => Telling,
 ): StoryFile {
   const { words, notes, range = wholeRun } = options;
   const { story, dialect } = entry;
@@ -78,7 +93,7 @@ function conclusionIn(
 
 /** The story as text: a heading for each chapter, then each claim with its time and its reason. It ends with the conclusion. */
 export function* writeStory(trace: AnyTrace, entry: ProtocolEntry, options: Options): Generator<string> {
-  const { chapters, verdict } = storyOf(trace, entry, options, withoutHandling);
+  const { chapters, verdict } = storyParts(trace, entry, options, withoutHandling);
   yield `${options.title}\n`;
   for (const { title, from, to, claims } of chapters) {
     yield `\n${title}${title === '' ? '' : '  '}(${time(from)} - ${time(to)} ms)\n`;
@@ -89,9 +104,12 @@ export function* writeStory(trace: AnyTrace, entry: ProtocolEntry, options: Opti
   }
   const newest = chapters.at(-1)?.claims.at(-1);
   const conclusion = newest && (verdict ?? conclusionIn(trace, entry, options));
-  if (!conclusion || (conclusion.says === newest.says && conclusion.because === newest.because)) return;
+  if (!conclusion) return;
+  const outside = assumptionsIn(trace, options);
+  if (outside === null && conclusion.says === newest.says && conclusion.because === newest.because) return;
   yield `\n${options.words('story.conclusion')}\n`;
-  for (const line of [conclusion.says, conclusion.because]) if (line !== null) yield `${' '.repeat(14)}${line}\n`;
+  for (const line of [conclusion.says, conclusion.because, outside])
+    if (line !== null) yield `${' '.repeat(14)}${line}\n`;
 }
 
 const time = (microseconds: number): string => (microseconds / 1000).toFixed(3);

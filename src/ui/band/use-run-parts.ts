@@ -1,5 +1,7 @@
 import { useShallow } from 'zustand/react/shallow';
+import { hasBrokenAssumption } from '../../engine/contract/broken-assumptions';
 import { useWords } from '../../engine/i18n/use-words';
+import { currentTrace } from '../../engine/runs/selectors';
 import { rulesOffText } from '../../engine/story/rules-off';
 import { factsOfView } from '../../engine/story/view-facts';
 import { useIsCrashPanelOpen } from '../../state/page/crash-panel';
@@ -92,5 +94,7 @@ function usePartsWithoutStage(): Parts | null {
   const name = useShownView();
   const isAsked = useAsked() !== null;
   const hasRulesOff = rulesOffText(usePlayedRules(), useWords()) !== '';
-  return isAsked ? null : { claim: true, notice: hasRulesOff, view: { name } };
+  // The line keeps its room before the act too, so that the view does not jump while the user seeks.
+  const isOutside = usePlayer((state) => hasBrokenAssumption(currentTrace(state)));
+  return isAsked ? null : { claim: true, notice: hasRulesOff || isOutside, view: { name } };
 }

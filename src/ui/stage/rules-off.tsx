@@ -1,4 +1,5 @@
 import { type JSX, useMemo } from 'react';
+import { brokenAssumptions } from '../../engine/contract/broken-assumptions';
 import { useWords } from '../../engine/i18n/use-words';
 import { currentTrace } from '../../engine/runs/selectors';
 import { type RulesOfRun, rulesOffText } from '../../engine/story/rules-off';
@@ -6,7 +7,7 @@ import { textWidth } from '../../engine/text/text-width';
 import { usePlayer } from '../../state/player/use-player';
 import type { Kind, Measures } from '../layout/measures';
 
-/** The banner that names the rules that are off. If all are on, it has no lines and no height. */
+/** The banner that names the rules that are off and the broken assumptions. Without any, it has no lines and no height. */
 export interface Banner {
   readonly text: string;
   readonly lines: readonly string[];
@@ -22,11 +23,17 @@ const [pitch, padding] = [1.1, 0.4];
 
 interface RulesAndSettings extends RulesOfRun {
   readonly settingsOff?: string;
+  /** The line about the assumptions that acts have broken. */
+  readonly outside?: string;
 }
 
-export function useBanner({ settingsOff, ...run }: RulesAndSettings, { kind, width, margin }: Measures): Banner {
+export function useBanner(
+  { settingsOff, outside, ...run }: RulesAndSettings,
+  { kind, width, margin }: Measures,
+): Banner {
   const t = useWords();
-  const text = rulesOffText(run, t) || (settingsOff ? t('story.settingsOff', { settings: settingsOff }) : '');
+  const off = rulesOffText(run, t) || (settingsOff ? t('story.settingsOff', { settings: settingsOff }) : '');
+  const text = [off, outside].filter(Boolean).join(' ');
   return useMemo(() => {
     const size = sizes[kind];
     const lines = linesOf(text, (width - 2 * margin) / size - 2 * padding);
@@ -98,8 +105,8 @@ export function RulesOffLayer({ banner, top, below: { width, height } }: BannerI
 }
 
 /** The same as a line of text, for a picture without a stage. */
-export function RulesOffLine(run: RulesOfRun): JSX.Element | null {
-  const text = rulesOffText(run, useWords());
+export function RulesOffLine({ outside, ...run }: RulesAndSettings): JSX.Element | null {
+  const text = [rulesOffText(run, useWords()), outside].filter(Boolean).join(' ');
   return text === '' ? null : (
     <div className="rules-off" data-testid="rules-off">
       {text}
@@ -107,7 +114,12 @@ export function RulesOffLine(run: RulesOfRun): JSX.Element | null {
   );
 }
 
-export function usePlayedRules(): RulesOfRun {
+export function usePlayedRules(): RulesAndSettings {
+  const t = useWords();
   const portrait = usePlayer(({ entry }) => entry.portrait);
-  return { portrait, setup: usePlayer((state) => currentTrace(state).setup) };
+  const outside = usePlayer((state) => {
+    const line = brokenAssumptions(currentTrace(state), state.step);
+    return line === null ? '' : t(line);
+  });
+  return { portrait, outside, setup: usePlayer((state) => currentTrace(state).setup) };
 }

@@ -1,8 +1,8 @@
 // Tests what the story says about a forced list of voters, against the clients, the logs and what can follow.
-import { advanceTo, begin, intervene } from '../../../src/engine/kernel/run';
+import { advanceTo, intervene } from '../../../src/engine/kernel/run';
 import { toArray } from '../../../src/engine/kernel/vector';
 import { processOf } from '../../../src/engine/kernel/world';
-import { idOf, judging } from './told-sentences';
+import { judging } from './told-sentences';
 
 /** The confirmed writes that a log lacks. Null if a snapshot hides some, or two writes look the same. */
 function lackedBy({ head: { world } }, id) {
@@ -41,27 +41,7 @@ function bothAccept(past) {
   );
 }
 
-/** The same acts with plain starts break nothing, unless a disk has lost something too. */
-function isToBlame(past, { name }) {
-  const acts = toArray(past.interventions);
-  if (!acts.some(({ act }) => act.voters && act.process === idOf(past, name))) return 'it has got no list';
-  if (acts.some(({ act }) => act.type === 'wipe' || act.type === 'forget')) return true;
-  const twin = acts.reduce(
-    (trace, { act: { voters: _, ...act }, at }) => intervene(trace, act, at).trace ?? trace,
-    begin(past.protocol, past.setup),
-  );
-  return advanceTo(twin, past.head.world.now).violations.length === 0 || 'the twin breaks too';
-}
-
-const blamesAfter = (milestone) => (past, values) =>
-  toArray(past.milestones).some((each) => each.milestone === milestone && each.process === idOf(past, values.name))
-    ? isToBlame(past, values)
-    : `it has not ${milestone}`;
-
 export const forced = {
   ...judging(['raft.story.because.forced', 'raft.story.because.goesOn'], countsLacked),
-  ...judging(['raft.story.claim.twoClusters', 'raft.story.because.byForce.split'], bothAccept),
-  'raft.story.because.byForce': isToBlame,
-  'raft.story.because.byForce.reached': blamesAfter('steppedDown'),
-  'raft.story.because.byForce.erased': blamesAfter('truncated'),
+  'raft.story.claim.twoClusters': bothAccept,
 };

@@ -21,13 +21,13 @@ const t = createTranslator('en');
 const [first, last] = (process.env.ENSEMBLE_PLAYS ?? '1..60').split('..').map(Number);
 
 const clusters = [
-  ['protocol: raft\nservers: 3', 'electionTimeout', (name, n) => `${name} set x ${n}`, 'raft.story.because.forgot'],
-  ['protocol: paxos\nservers: 3', 'retry', (name, n) => `${name} propose v${n}`, 'paxos.story.because.forgot'],
+  ['protocol: raft\nservers: 3', 'electionTimeout', (name, n) => `${name} set x ${n}`, 'raft.story.because.had.vote'],
+  ['protocol: paxos\nservers: 3', 'retry', (name, n) => `${name} propose v${n}`, 'paxos.story.because.had.accepted'],
   ...['nothing', 'abort', 'commit'].map((presumed) => [
     `protocol: two-phase-commit\nconfig: {variant: presumed-${presumed}, cooperation: ${presumed === 'abort'}}`,
     'decision',
     () => 'C transfer 1',
-    'atomic-commit.story.claim.broken.forgot',
+    'atomic-commit.story.claim.had.record',
   ]),
 ];
 
@@ -54,7 +54,7 @@ function forgetfulRun(header, timer, request, seed) {
 it.each(clusters)(
   'runs that often forget have no false sentence: %s',
   { timeout: 10_000 * (last - first + 1) },
-  (header, timer, request, blame) => {
+  (header, timer, request, loss) => {
     const [problems, said] = [[], new Set()];
     for (let seed = first; seed <= last; seed++) {
       const { trace, entry } = forgetfulRun(header, timer, request, seed);
@@ -70,6 +70,6 @@ it.each(clusters)(
       problems.push(...found.map((each) => `seed ${seed}, ${each}`));
     }
     expect(problems).toEqual([]);
-    expect(said).toContain(blame);
+    expect(said).toContain(loss);
   },
 );

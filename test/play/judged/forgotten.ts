@@ -19,11 +19,11 @@ const lossesIn = (past) =>
     }))
     .filter(({ before, after }) => JSON.stringify(before) !== JSON.stringify(after));
 
-/** The same acts at the same times, but no disk loses anything, or only that of one process does not. */
+/** The same acts at the same times, but the disk of one process loses nothing. */
 function twinOf(past, only) {
   const acted = toArray(past.interventions).reduce(
     (trace, { act, at }) => {
-      const isSpared = (act.type === 'forget' || act.type === 'wipe') && (only ?? act.process) === act.process;
+      const isSpared = (act.type === 'forget' || act.type === 'wipe') && act.process === only;
       const kept = isSpared ? { type: 'crash', process: act.process } : act;
       return intervene(trace, kept, at).trace ?? trace;
     },
@@ -53,19 +53,6 @@ const had =
     return (lost !== undefined && fits(lost, values, past)) || 'the disk had something else';
   };
 
-function isToBlame(past, { name, what = 'record' }) {
-  if (!lossesIn(past).some((each) => each.process === idOf(past, name) && each.what === what)) return 'it kept that';
-  return past.setup.rulesOff.length > 0 || twinOf(past).violations.length === 0 || 'the twin breaks too';
-}
-
-const withoutLoss = (past) =>
-  (lossesIn(past).length === 0 && !toArray(past.interventions).some(({ act }) => act.voters)) ||
-  'a disk has lost something, or has got a forced list';
-
-const raft = (...ids) => ids.map((id) => `raft.story.${id}`);
-const paxos = (...ids) => ids.map((id) => `paxos.story.${id}`);
-const commit = (...ids) => ids.map((id) => `atomic-commit.story.claim.${id}`);
-
 export const forgotten = {
   'story.inVain.act.forget': (past) =>
     lossesIn(past).every(({ step }) => step !== last(past.interventions).step) || 'it has lost something',
@@ -80,7 +67,9 @@ export const forgotten = {
   'raft.story.because.had.entry': had(
     ({ before, after }, { first, index }) => lengthOf(before) === index && lengthOf(after) === first - 1,
   ),
-  'paxos.story.because.had.promise': had(({ before }, { promised }) => before.promised === promised),
+  'paxos.story.because.had.promise': (past, { promised }, { claim }) =>
+    lossesIn(past).some(({ process, before }) => process === claim.actor && before.promised === promised) ||
+    'it had not',
   'paxos.story.because.had.ballot': had(({ before }, { used }) => before.used === used),
   'paxos.story.because.had.accepted': had(
     ({ before: { accepted } }, { ballot, value }) => accepted.ballot === ballot && accepted.value === value,
@@ -89,30 +78,6 @@ export const forgotten = {
     before.log.slice(after.log.length).some(({ type }) => type === record),
   ),
 
-  'raft.story.because.blindVote': wentOtherwise('entry'),
-  'raft.story.because.shorterLog': had(() => true),
-  'paxos.story.because.wouldRefuse': wentOtherwise('promise'),
   'paxos.story.because.reportsNothing': wentOtherwise('accepted'),
   'paxos.story.because.reusesBallot': wentOtherwise('ballot'),
-  'atomic-commit.story.claim.wouldNotAbort': wentOtherwise('record'),
-  ...judging([...raft('because.forgot'), ...paxos('because.forgot'), ...commit('broken.forgot')], isToBlame),
-
-  // These sentences are older than the act.
-  ...judging(
-    [
-      ...raft('because.broken'),
-      ...paxos('because.broken', 'because.learned'),
-      ...commit('broken.skeen', 'broken.byHand'),
-    ],
-    withoutLoss,
-  ),
-  'raft.story.because.drops': (past) => past.violations.length === 0 || withoutLoss(past),
-  'raft.story.because.leads': (past, { isWeak }, { claim }) =>
-    isWeak === true ||
-    lossesIn(past).every(({ what, before }) => what !== 'vote' || before.term !== claim.says.values.term) ||
-    'a server has forgotten its vote in this term',
-  'atomic-commit.story.claim.foundNothing.because': (past) =>
-    toArray(past.milestones).findLast(({ milestone }) => milestone === 'decided').facts.tx !==
-      toArray(past.milestones).findLast(({ milestone }) => milestone === 'committed')?.facts.tx ||
-    'a participant has committed',
 };

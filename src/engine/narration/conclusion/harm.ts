@@ -1,3 +1,4 @@
+import { hasKind } from '../../contract/claim-kinds';
 import { type Forgetting, wholeDisk } from '../../contract/model';
 import type { Receipt } from '../../contract/receipt';
 import { asEarlier } from '../../contract/result';
@@ -8,14 +9,13 @@ import { isShipped } from '../../kernel/code';
 import type { ProcessId } from '../../kernel/ids';
 import type { Sentence } from '../../kernel/sentence';
 import { last, toArray } from '../../kernel/vector';
-import { nameIn, processOf } from '../../kernel/world';
+import { processOf } from '../../kernel/world';
 import type { AnyTrace } from '../../runs/any-trace';
 import { repairs } from '../../runs/repairs';
 import { byImportance, fateSentence, fatesSentence, isAlarm, withNamesakes } from '../../story/fate-sentences';
 import { isOpen } from '../../story/interrupted';
 import { lastReceipts } from '../../story/receipts';
 import type { Scene } from '../../story/telling';
-import { brokenAssumption } from './broken-assumption';
 import { type Ending, fitting, type Headline, joined, reworded, say } from './ending';
 
 /** The protocol's own alarm. After a later act, the harm in words that are still true, with the cause that the alarm gave. */
@@ -26,10 +26,15 @@ export function brokenProperty(ending: Ending): Headline | null {
   const alarms = alarmsIn(ending);
   const newest = alarms.at(-1);
   if (newest?.claim === lastClaim && newest.step >= (last(past.interventions)?.step ?? -1)) return { claim: lastClaim };
-  const alarm = alarms.findLast((scene) => violations.some(({ step }) => step === scene.step)) ?? newest;
+  const own = alarms.filter((scene) => violations.some(({ step }) => step === scene.step));
+  // A consequence of the harm can break another property, but its sentence does not say so.
+  const alarm = own.findLast(({ claim }) => hasKind(claim, 'broken')) ?? own.at(-1) ?? newest;
   const harm = entry.story.harm?.(past) ?? null;
   const says = harm?.says ?? (alarm?.claim.says.isLasting ? alarm.claim.says : alarm && asEarlier(alarm.claim.says));
-  const because = joined(fitting([...(alarm ? causeOf(alarm, ending) : []), harm?.because], words));
+  // Outside the assumptions, a reason is proved only for its own headline.
+  const id = (says?.parts?.sentence ?? says)?.id;
+  const explained = alarm?.claim.statesOnly ? alarms.findLast(({ claim }) => claim.says.id === id) : alarm;
+  const because = joined(fitting([explained && causeOf(explained), harm?.because], words));
   const claim = reworded(ending, 'broken', says ?? say('violated'), because);
   return { claim: { ...claim, tone: 'broken', about: alarm?.claim.about ?? [], entries: undefined } };
 }
@@ -41,12 +46,8 @@ function alarmsIn({ telling }: Ending): readonly Scene[] {
   return broken.filter(({ claim }) => claim.weight === heaviest);
 }
 
-/** The reason of an alarm after a forced list says who has a majority, which any act can change. */
-function causeOf({ step, claim: { because } }: Scene, ending: Ending): readonly Sentence[] {
-  const isForced = toArray(ending.past.interventions).some((done) => done.step <= step && forcesVoters(done.act));
-  if (isForced) return brokenAssumption(ending, step);
-  return because === null ? [] : [{ ...because, values: { ...because.values, isEarlier: true } }];
-}
+const causeOf = ({ claim: { because } }: Scene): Sentence | null =>
+  because && { ...because, values: { ...because.values, isEarlier: true } };
 
 /** Each receipt can cost a replay of some steps. */
 const mostReceipts = 200;
@@ -59,8 +60,7 @@ export function lostWrite(ending: Ending): Headline | null {
   if (worst === undefined || worst.fate === null) return null;
   const others = receipts.filter((each) => each !== worst && isAlarm(each));
   const also = others.length > 0 ? fatesSentence('also', others, words) : null;
-  const [cause] = brokenAssumption(ending);
-  const because = joined(fitting([also ?? say(`why.${worst.fate.type}`), cause], words));
+  const because = also ?? say(`why.${worst.fate.type}`);
   return { claim: { ...reworded(ending, 'fate', fateSentence(worst, words), because), tone: 'broken' } };
 }
 
@@ -80,8 +80,7 @@ export function noHarmSoFar(ending: Ending): Headline | null {
   if (!loss || !process || repairs(world, entry.story).length > 0 || receipts.some(isOpen)) return null;
   if ((entry.story.receipts?.availability?.(world) ?? 'writable') !== 'writable') return null;
   const survived: Forgetting = { what: loss.what, kind: process.kind };
-  const because = say('noHarm.why', { name: nameIn(past, process.id) });
-  return { claim: { ...reworded(ending, 'noHarm', say('noHarm'), because), survived } };
+  return { claim: { ...reworded(ending, 'noHarm', say('noHarm'), say('noHarm.why')), survived } };
 }
 
 /** Null if the user has since done more than start the loser and the others that were down. */

@@ -1,7 +1,7 @@
+import { hasBrokenAssumption } from '../../contract/broken-assumptions';
 import { hasKind, type SharedClaimKind } from '../../contract/claim-kinds';
 import type { Receipt } from '../../contract/receipt';
 import type { Claim } from '../../contract/story';
-import { isOutsideAssumptions } from '../../kernel/assumptions';
 import { isByHand } from '../../kernel/by-hand';
 import type { RequestId } from '../../kernel/ids';
 import type { Sentence } from '../../kernel/sentence';
@@ -9,7 +9,6 @@ import { last } from '../../kernel/vector';
 import { nameIn, processOf } from '../../kernel/world';
 import { fateSentence, fatesSentence, isNews } from '../../story/fate-sentences';
 import { isOpen, isRepair } from '../../story/interrupted';
-import { brokenAssumption } from './broken-assumption';
 import { type Ending, fitting, type Headline, joined, say } from './ending';
 import { tellsWait } from './stuck';
 
@@ -17,12 +16,11 @@ import { tellsWait } from './stuck';
 export function withLineBelow(headline: Headline, ending: Ending): Claim {
   const { claim, waits, includes } = headline;
   if (needsBothLines(claim, ending)) return claim;
-  const { past, words, lastClaim } = ending;
-  const reasons = reasonsOf(headline, ending);
+  const { words, lastClaim } = ending;
+  const reasons = reasonsOf(headline);
   const receipts = receiptsBelow(claim, ending);
   const [first, second] = receipts;
-  const says = isOutsideAssumptions(past) ? withoutPrediction(claim) : claim.says;
-  const ended = (line: readonly Sentence[]): Claim => withLine({ ...claim, says }, headline, line);
+  const ended = (line: readonly Sentence[]): Claim => withLine(claim, headline, line);
   if (first === undefined) return ended(fitting([waits, ...reasons], words));
   const isIncluded = second === undefined && first.id === includes?.request && !isOpen(first);
   const fates = isIncluded
@@ -51,7 +49,7 @@ export function withFateOnTop(headline: Headline, ending: Ending, request: Reque
   const result = includes?.request === request ? includes.rest : claim.says;
   const meaning = meaningOf(chosen, ending);
   // Below how the cluster stands, the line only repeats a detail.
-  const [reason] = hasKind(claim, 'standing') ? [] : reasonsOf(headline, ending);
+  const [reason] = hasKind(claim, 'standing') ? [] : reasonsOf(headline);
   const details = reason === claim.because ? (headline.details ?? []) : [];
   const line = isOpen(chosen) ? [also, meaning, result] : [also, waits, result, reason ?? meaning, ...details];
   return withLine(
@@ -70,15 +68,8 @@ function withLine(claim: Claim, { outage }: Headline, line: readonly Sentence[])
   return outage ? { ...claim, because, namesOutage: line.includes(outage) } : { ...claim, because };
 }
 
-/** Outside the assumptions of a protocol its reasons need not hold. A surprise is something that has happened, so it stays. */
-function reasonsOf({ claim, details = [], aside, outage }: Headline, ending: Ending): readonly Sentence[] {
-  const assumption = claim.survived === undefined ? brokenAssumption(ending) : [];
-  if (assumption.length === 0) return [claim.because, ...details, aside, outage].filter((each) => each != null);
-  return claim.because?.isUnusual ? [claim.because, ...assumption] : assumption;
-}
-
-const withoutPrediction = ({ says }: Claim): Claim['says'] =>
-  says.factId === undefined ? says : { ...says, id: says.factId };
+const reasonsOf = ({ claim, details = [], aside, outage }: Headline): readonly Sentence[] =>
+  [claim.because, ...details, aside, outage].filter((each) => each != null);
 
 /**
  * A headline about a wait implies that requests wait. Of the requests that have ended as their clients think, one is enough, and
@@ -94,6 +85,7 @@ function receiptsBelow(claim: Claim, { receipts, wait, lastClaim }: Ending): rea
 /** What a fate means for the client, or what an open request waits for. */
 function meaningOf(receipt: Receipt, { past, entry }: Ending): Sentence | null {
   const { target, fate, heard } = receipt;
+  if (hasBrokenAssumption(past)) return null;
   if (!isOpen(receipt)) return fate && say(`why.${fate.type}`, { heard });
   const status = processOf(past.head.world, target)?.status;
   const stopped = status === 'up' ? null : say('why.stopped', { name: nameIn(past, target) });

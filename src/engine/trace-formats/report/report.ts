@@ -1,3 +1,4 @@
+import { brokenAssumptions } from '../../contract/broken-assumptions';
 import { rewind, worldAt } from '../../kernel/run';
 import { toArray } from '../../kernel/vector';
 import { exchangeInParts } from '../../messages/exchange-in-parts';
@@ -116,7 +117,8 @@ function conclusion(run: ReportedRun, range: StepRange, { title, language = 'en'
     ...(title.includes(words(claim.says)) ? [] : [{ text: words(claim.says), isBold: true }]),
     ...(claim.because ? [{ text: words(claim.because) }] : []),
   ];
-  return spans.length === 0 ? [] : [paragraph(spans)];
+  const outside = brokenAssumptions(trace, range.to);
+  return [...(spans.length === 0 ? [] : [paragraph(spans)]), ...(outside ? [paragraph(words(outside))] : [])];
 }
 
 function states(

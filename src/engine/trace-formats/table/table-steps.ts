@@ -1,3 +1,4 @@
+import { hasBrokenAssumption } from '../../contract/broken-assumptions';
 import { isHoldBack } from '../../contract/crash-point';
 import type { Remark, StepAccount } from '../../contract/step-account';
 import { isByHand } from '../../kernel/by-hand';
@@ -88,11 +89,14 @@ function readTableStep(
   const isAlways = hasEveryStep || hasChanges(changes) || isCopy || isIntervention(step, exchanged);
   if (!isAlways && decisions.length === 0) return null;
   const event = eventOf(run, step, { account, worlds, isCopy });
+  // A few reasons add what follows from intact disks. With `isOutside`, their texts leave that out.
+  const asProved = (reason: Remark): Remark =>
+    hasBrokenAssumption(run.trace, step.index) ? { ...reason, values: { ...reason.values, isOutside: true } } : reason;
   const why = [
     ...generalReasons(reader, step, exchanged),
     ...(isCopy && !hasChanges(changes) ? [{ id: 'export.table.why.copy', values: {} }] : []),
     // The reasons are those of the shipped rules.
-    ...(run.trace.setup.code ? [] : (account?.why ?? [])),
+    ...(run.trace.setup.code ? [] : (account?.why ?? []).map(asProved)),
   ];
   if (step.occurrence.type === 'act') reader.repeated.clear();
   else if (hasChanges(changes)) reader.repeated.delete(process);

@@ -1,11 +1,10 @@
 import { expect, it } from 'vitest';
-import { createTranslator } from '../../../engine/i18n/translator';
 import { perform } from '../../../engine/scenario/play';
 import { scriptOf } from '../../shared/test/script';
 import { multiPaxosEntry } from '../entries';
 
 it('servers that believe in different values break “All servers have the same log”, even if both were chosen', () => {
-  const { trace, failedExpectations } = perform(
+  const { failedExpectations } = perform(
     scriptOf(
       `---
 protocol: multi-paxos
@@ -31,7 +30,4 @@ expect invariant same-log broken
     ),
   );
   expect(failedExpectations).toEqual([]);
-  const because = multiPaxosEntry.story.claims(trace)[0]?.because;
-  const text = because == null ? '' : createTranslator('en')(because.id, because.values);
-  expect(text).toBe('Four disks were erased. Paxos relies on what the disks keep.');
 });

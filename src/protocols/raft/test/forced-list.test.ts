@@ -6,10 +6,11 @@ import { handlingsFrom } from '../../../engine/story/handling';
 import { listingsOf, takesEffect } from '../../../engine/story/listing';
 import { tell } from '../../../engine/story/telling';
 import { algorithms } from '../algorithm';
+import { raftEntry } from '../entries';
 import { membersOf } from '../explain/cluster';
-import { story } from '../explain/story/story';
 import { played } from './played';
 
+const { story } = raftEntry;
 const led = (header = 'servers: 3') =>
   `---\nprotocol: raft\n${header}\n---\nrun 1ms\ntimer S1 electionTimeout in 0ms\nrun settled\nS1 set x 1\nrun settled\n`;
 const force = 'crash S1 S2\nrestart S3 with voters S3\nrun settled\n';
@@ -69,12 +70,12 @@ describe('the story of a forced list', () => {
   const apart = `${alone}S3 set x 2\nrun settled\npartition S3 / S1 S2\nstart S1 S2\nrun 1s\n`;
   const erased = `${apart}restart S1 S2\nrun 1s\nheal\nrun 1s`;
 
-  it('names the confirmed writes that the survivor lacks, and blames the act', () => {
+  it('names the confirmed writes that the survivor lacks', () => {
     const lines = told(lagging);
     expect(lines).toContain(
       'S3 starts with itself as the only voter. | It lacks two confirmed writes: x = 2 and y = 3.',
     );
-    expect(lines.at(-1)).toMatch(/x = 2 was committed.*Raft is not to blame: you forced a list of voters on S3/);
+    expect(lines.at(-1)).toMatch(/^x = 2 was committed, but has been replaced\.$/);
   });
 
   it.each([
@@ -84,18 +85,11 @@ describe('the story of a forced list', () => {
     expect(told(`${before}${force}`).join('\n')).toContain('only voter. | It lacks no confirmed write');
   });
 
-  it('blames an empty disk, and not a list that has changed nothing', () => {
-    const sameList = 'isolate S3\nS1 set x 2\nrun 30ms\ncrash S1\nwipe S2\nstart S2 with voters S1 S2 S3\nheal\nrun 1s';
-    const lines = told(`${led()}${sameList}`).join('\n');
-    expect(lines).toContain('S2 had lost its disk.');
-    expect(lines).not.toContain('you forced');
-  });
-
   it('ends with the risk if it lacks none, and offers the return of the others', () => {
     expect(told(alone).at(-1)).toMatch(/at a risk.*no operator could know/);
     const { next } = story.claims(played(alone)).at(-1);
     expect(told(`${alone}${next.commands.join('\n')}\nrun 1s`).at(-1)).toMatch(
-      /^Two clusters accept writes.*not to blame/,
+      /^Two clusters accept writes.*majority of its own list/,
     );
   });
 
@@ -104,9 +98,9 @@ describe('the story of a forced list', () => {
     expect(lines).toMatch(/x = 3 is committed.*x = 4 is committed/s);
   });
 
-  it('says that old servers erase the writes of the survivor, and that etcd would reject them', () => {
+  it('says that etcd would reject the old server that deposes the survivor', () => {
     const lines = told(erased).join('\n');
-    expect(lines).toMatch(/S3 no longer leads.*has deposed S3.*etcd would reject, have erased entries/s);
+    expect(lines).toMatch(/S3 no longer leads.*etcd would reject, has deposed S3/);
   });
 
   it('does not predict that an old server without a majority erases anything', () => {
@@ -117,13 +111,10 @@ describe('the story of a forced list', () => {
     expect(lines.join()).not.toContain('erase');
   });
 
-  it.each([
-    [2, 'S1 and S2'],
-    [3, 'three servers'],
-  ])('names both leaders, and all lists, if %i servers each go on alone', (servers, who) => {
+  it.each([2, 3])('names two leaders if %i servers each go on alone', (servers) => {
     const starts = [1, 2, 3].slice(0, servers).map((id) => `start S${id} with voters S${id}`);
     expect(told(`${led(`servers: ${servers}`)}crash all\n${starts.join('\n')}\nrun 1s`).at(-1)).toMatch(
-      new RegExp(`^Two clusters accept writes: .* both lead.*you forced a list on ${who}, so`),
+      /^Two clusters accept writes: .* both lead/,
     );
   });
 

@@ -3,10 +3,11 @@ import { nameIn, processOf, type World } from '../../../engine/kernel/world';
 import type { Wait } from '../../shared/faults/wait';
 import type { Faults } from '../../shared/faults/with-faults';
 import { dueCalls, orderService, recordOf, type Shop, services, stock } from '../model/state';
+import { proved } from './proved';
 import { diskOf, obstacleTo, say, stateOf } from './situation';
 import { timeouts } from './timeouts';
 
-export const faults: Faults<Shop> = { waitIn, timeouts, explains: ['retried'] };
+export const faults: Faults<Shop> = { proved, waitIn, timeouts, explains: ['retried'] };
 
 function waitIn(world: World<Shop>): Wait | null {
   const caller = processOf(world, orderService);

@@ -1,10 +1,12 @@
+import { hasBrokenAssumption } from '../../../engine/contract/broken-assumptions';
 import { isHoldBack } from '../../../engine/contract/crash-point';
-import type { Claim, OwnVerb, Past, Story } from '../../../engine/contract/story';
+import type { Claim, OwnVerb, Past, Story, StorySentence } from '../../../engine/contract/story';
 import type { Act } from '../../../engine/kernel/act';
 import { processId, type StepIndex } from '../../../engine/kernel/ids';
-import { worldAt } from '../../../engine/kernel/run';
+import type { Violation } from '../../../engine/kernel/protocol';
+import { newlyBroken, rewind, worldAt } from '../../../engine/kernel/run';
 import type { Sentence } from '../../../engine/kernel/sentence';
-import { last, lowerBound, toArray } from '../../../engine/kernel/vector';
+import { at, last, lowerBound, toArray } from '../../../engine/kernel/vector';
 import { nameIn, type Process, type Reached, type World } from '../../../engine/kernel/world';
 import { actClaims } from '../../shared/act-claims';
 import { unusual } from '../../shared/key-sentences';
@@ -163,14 +165,19 @@ export function milestoneClaim(
 
 /** An alarm has the amounts of its step, so it ends when the service commits again. */
 function alarms(past: Past<Shop>): readonly Claim[] {
-  const violation = last(past.violations);
+  // A lost disk is only the first of the user's acts, and the alarm must not hide the others.
+  const violation = hasBrokenAssumption(past) ? newlyBroken(past).at(-1) : last(past.violations);
   if (violation === undefined) return [];
   const { invariant, facts, step } = violation;
   const service = processId(Number(facts.service));
   if (diskOf(worldAt(past, step), service).free !== diskOf(past.head.world, service).free) return [];
+  const { rulesOff } = past.setup;
+  const says = hasBrokenAssumption(rewind(past, step))
+    ? statedHarm(past, violation)
+    : say(`story.broken.${invariant}`, portrait.readable(facts, past));
   return [
-    claim('broken', say(`story.broken.${invariant}`, portrait.readable(facts, past)), alarm, {
-      because: causeOf(past),
+    claim('broken', says, alarm, {
+      because: say(`story.off.${rulesOff.length === 1 ? rulesOff[0] : 'several'}`),
       chapter: say('story.chapter.broken'),
       tone: 'broken',
       about: about(service),
@@ -179,7 +186,26 @@ function alarms(past: Past<Shop>): readonly Claim[] {
   ];
 }
 
-function causeOf({ interventions, setup: { rulesOff } }: Past<Shop>): Sentence {
-  if (toArray(interventions).some(({ act }) => act.type === 'wipe')) return say('story.off.wiped');
-  return say(`story.off.${rulesOff.length === 1 ? rulesOff[0] : 'several'}`);
+/** The invariants read the records of a service. Once those can be lost, only its past shows what it had. */
+function statedHarm(
+  past: Past<Shop>,
+  { invariant, facts, step }: Violation & { readonly step: StepIndex },
+): StorySentence {
+  const values = portrait.readable(facts, past);
+  const service = processId(Number(facts.service));
+  if (invariant === 'all-or-nothing') {
+    const hadDeducted = toArray(past.milestones).some(
+      (each) => each.process === service && each.facts.order === facts.order && deductions.includes(each.milestone),
+    );
+    const isLasting = hadDeducted && facts.status !== 'cancelled';
+    return { ...say('story.stated.all-or-nothing', { ...values, hadDeducted }), isLasting };
+  }
+  const occurrence = at(past.steps, step)?.occurrence;
+  if (occurrence?.type !== 'act' || occurrence.act.type !== 'wipe') return say('story.stated.counted-once', values);
+  const right = diskOf(worldAt(past, step - 1), service).free;
+  return right === facts.found
+    ? say('story.stated.noRecords', values)
+    : say('story.broken.counted-once', { ...values, right });
 }
+
+const deductions: readonly string[] = ['applied', 'confirmed'];

@@ -6,6 +6,7 @@ import { isShipped } from '../../../engine/kernel/code';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
 import { hasCutLink, type World } from '../../../engine/kernel/world';
 import { copyClaims } from './copies';
+import { type ProvedTexts, withOnlyProved } from './only-proved';
 import { resentClaims } from './resent';
 import { withRestored } from './restored';
 import { type Wait, waitSentences } from './wait';
@@ -15,6 +16,7 @@ export interface Faults<P extends ProtocolTypes> {
   /** Who is stuck. It can assume that all rules hold. */
   waitIn(world: World<P>): Wait | null;
   readonly timeouts: Timeouts<P>;
+  readonly proved: ProvedTexts;
   /** The kinds of claims that say who is stuck, but not for whom. */
   readonly explains?: readonly string[];
   /** The kinds of claims that stay as they are, because they say both or explain an error. Also the surprises that no wait replaces. */
@@ -25,8 +27,15 @@ export interface Faults<P extends ProtocolTypes> {
   readonly questions?: readonly P['message']['type'][];
 }
 
-/** Adds what every protocol tells in the same words: who waits for whom, several repairs at once, a repeated message, and a duplicate. */
+/** The story of a protocol as the engine gets it. */
 export const withFaults = <P extends ProtocolTypes>(
+  story: Story<P>,
+  dialect: Pick<Dialect<P>, 'isSettled'>,
+  faults: Faults<P>,
+): Story<P> => withOnlyProved(withSharedClaims(story, dialect, faults), faults.proved);
+
+/** Adds what every protocol tells in the same words: who waits for whom, several repairs at once, a repeated message, and a duplicate. */
+const withSharedClaims = <P extends ProtocolTypes>(
   story: Story<P>,
   { isSettled }: Pick<Dialect<P>, 'isSettled'>,
   { waitIn, timeouts, explains = [], keeps = [], repeats = [], questions = [] }: Faults<P>,

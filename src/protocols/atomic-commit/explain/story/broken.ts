@@ -2,17 +2,15 @@ import { waitingMessages } from '../../../../engine/kernel/by-hand';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import { arrivalIn, newlyBroken } from '../../../../engine/kernel/run';
 import type { Sentence } from '../../../../engine/kernel/sentence';
-import { last, slice, toArray } from '../../../../engine/kernel/vector';
+import { slice } from '../../../../engine/kernel/vector';
 import { hasCutLink, isRunning, nameIn, processOf } from '../../../../engine/kernel/world';
 import { handFired } from '../../../shared/hand-fired';
 import { about, alarm, claim, news } from '../../../shared/story';
 import { transactionId } from '../../model/messages';
 import { sumOf } from '../../model/processes';
 import { decisionIn } from '../../model/records';
-import { type BrokenProperty, blamedWipe } from './blamed-wipe';
 import { claimOf, whatIf } from './claim';
 import { type CommitPast, type Course, choiceBefore, courseOf, decisionsIn, rulesIn } from './course';
-import { lossBehind } from './forgotten';
 import type { Claim } from './kinds';
 import { namesFor, say } from './parts';
 import { timeoutCause } from './timeouts';
@@ -41,15 +39,14 @@ export function brokenClaims(past: CommitPast, course: Course): readonly Claim[]
     const decided = its.milestones.findLast(({ step }) => step === found.step);
     const cause =
       past.setup.config.variant === 'book' ? timeoutCause(decided && choiceBefore(past, decided)) : undefined;
-    return [{ ...disagreement(past, its, found), weight, tone: 'broken', cause }];
+    return [{ ...disagreement(past, its), weight, tone: 'broken', cause }];
   }
   const values = {
     ...{ name, before: before ?? 0, now: now ?? 0, told: told ?? '', decision: decision ?? '' },
     ...namesFor(past, 'who', (without ?? []) as readonly ProcessId[]),
-    wiped: wipedIn(past, course, found),
   };
   const actor = typeof process === 'number' ? (process as ProcessId) : null;
-  const because = say(`claim.${reason(past, course, found)}`, values);
+  const because = say(`claim.${reason(past, course)}`, values);
   const says = say(`claim.broken.${found.invariant}`, values);
   return [claim('broken', says, weight, { actor, because, about: actor === null ? [] : about(actor), tone: 'broken' })];
 }
@@ -87,7 +84,7 @@ function sidesOf(past: CommitPast, course: Course) {
   return { isAmongThem, commits: deciding('commit'), aborts: deciding('abort') };
 }
 
-function disagreement(past: CommitPast, course: Course, broken: BrokenProperty): Claim {
+function disagreement(past: CommitPast, course: Course): Claim {
   const { coordinator } = past.setup.config;
   const { isAmongThem, commits, aborts } = sidesOf(past, course);
   const informed = course.milestones.filter(
@@ -100,10 +97,9 @@ function disagreement(past: CommitPast, course: Course, broken: BrokenProperty):
       'who',
       [...new Set(informed.map(({ process }) => process))].sort((a, b) => a - b),
     ),
-    wiped: wipedIn(past, course, broken),
   };
   const more = { about: about(...commits, ...aborts) };
-  const why = reason(past, course, broken);
+  const why = reason(past, course);
   const backup = course.milestones.find(
     (each) => each.milestone === 'aborted' && rulesIn(choiceBefore(past, each)).has('none-precommitted'),
   );
@@ -147,22 +143,6 @@ function disagreement(past: CommitPast, course: Course, broken: BrokenProperty):
   return claimOf('disagree', null, values, { ...more, why: 'broken.partly' });
 }
 
-/** The name of the process whose erased disk has broken a property, or an empty text. */
-function wipedIn(past: CommitPast, course: Course, broken: BrokenProperty): string {
-  const process = blamedWipe(past, course, broken);
-  return process === null ? '' : nameIn(past, process);
-}
-
-/** The forgotten record that explains the newest broken property, or null. */
-export function forgottenBehind(past: CommitPast, course: Course): Sentence | null {
-  const broken = last(past.violations);
-  if (broken === undefined) return null;
-  const isWiped = blamedWipe(past, course, broken) !== null;
-  // Money that was on an erased disk is gone, whatever else was forgotten.
-  if (isWiped && toArray(past.violations).every(({ invariant }) => invariant === 'sum-of-accounts')) return null;
-  return lossBehind(past, Number(broken.facts.tx ?? course.tx), past.setup.rulesOff.length === 0 && !isWiped);
-}
-
 /** Whether the user has fired a timer although a message or the coordinator would have come first. */
 const isHurried = (past: CommitPast, { from }: Course): boolean =>
   handFired(past, from).some(
@@ -171,10 +151,9 @@ const isHurried = (past: CommitPast, { from }: Course): boolean =>
       waitingMessages(world).some(({ to }) => isRunning(processOf(world, to))),
   );
 
-/** Two-phase commit breaks only if a rule is off or a disk is erased. The timers of the book variant break it anyway. */
-function reason(past: CommitPast, course: Course, broken: BrokenProperty): string {
+/** With intact disks, two-phase commit breaks only if a rule is off. The timers of the book variant break it anyway. */
+function reason(past: CommitPast, course: Course): string {
   const { rulesOff, config } = past.setup;
-  if (rulesOff.length === 0 && blamedWipe(past, course, broken) !== null) return 'broken.wiped';
   if (rulesOff.length === 0 && isHurried(past, course)) return 'broken.byHand';
   const haveTimersDecided = [...slice(past.steps, course.from)].some((step) => {
     const rules = rulesIn(step);

@@ -37,7 +37,6 @@ export const claimKinds = [
   'alone',
   'failed',
   'helps',
-  'abortsAfterYes',
   'unasked',
   'ownLog',
   'all.commit',

@@ -5,12 +5,11 @@ import { general } from '../../../shared/story';
 import { type CommitProcess, isBlocked, participantOf } from '../../model/processes';
 import type { AtomicCommit } from '../../model/state';
 import { lastActClaims } from './acts';
-import { brokenClaims, forgottenBehind, lastingDamage } from './broken';
+import { brokenClaims, lastingDamage } from './broken';
 import { buttons } from './buttons';
 import { type CommitPast, courseOf } from './course';
 import { face, ring } from './face';
 import { fields } from './fields';
-import { despiteLosses } from './forgotten';
 import { keySentences } from './key-sentences';
 import type { Claim } from './kinds';
 import { lateDecision } from './late-decision';
@@ -79,16 +78,13 @@ export function claims(past: CommitPast): readonly Claim[] {
   const news = late !== null && late.step > (current?.step ?? -1) ? late : current;
   const isNews = news !== null && news.step >= acted;
   const damage = lastingDamage(past, course);
-  const newest = [
-    ...(isNews ? [{ ...despiteLosses(past, course.tx, news.claim, news.step), step: news.step }] : acts),
-    ...readers,
-  ];
+  const newest = [...(isNews ? [{ ...news.claim, step: news.step }] : acts), ...readers];
   // An alarm hides the news of its step, even if that is its cause.
   const blindAnswer = news?.claim.source === 'presumption' ? news.claim.because : null;
   return [
     ...brokenClaims(past, course).map((alarm) => ({
       ...alarm,
-      because: forgottenBehind(past, course) ?? blindAnswer ?? alarm.because,
+      because: blindAnswer ?? alarm.because,
     })),
     ...blockedClaims(past),
     ...(damage === null ? newest : newest.map((each) => withDamage(each, damage, acts.includes(each)))),

@@ -220,7 +220,6 @@ export const evidence: Readonly<Record<string, Check>> = {
   alone: decidesSo,
   failed: decides('abort'),
   helps: decides('abort'),
-  abortsAfterYes: decides('abort'),
   unasked: ({ named }) => stateOf(named) === 'aborted',
   ownLog: decides('abort'),
   'all.commit': all('commit'),

@@ -13,9 +13,11 @@ import { last, slice, toArray } from '../../../../engine/kernel/vector';
 import { isRunning, nameIn, type World } from '../../../../engine/kernel/world';
 import { chaptersOf } from '../../../../engine/story/chapters';
 import { tell } from '../../../../engine/story/telling';
+import { withOnlyProved } from '../../../shared/faults/only-proved';
 import { overlongLines, playFrom } from '../../../shared/test/scripted-play';
 import { impossibleIn } from '../../../shared/test/what-if';
 import { commitPerformanceOf } from '../../explain/run-fixture';
+import { proved } from '../../explain/story/proved';
 import { story } from '../../explain/story/story';
 import type { AtomicCommit } from '../../model/state';
 import type { CommitTrace } from '../properties/chaos';
@@ -69,7 +71,7 @@ describe('the story of a transaction', () => {
     const begin = ['---', protocol, '---', 'run settled', 'C transfer 10 from P1'];
     const { trace } = commitPerformanceOf([...begin, ...commands].join('\n'));
     const past = [...pastsOf(trace)];
-    return toArray(tell(trace, story).scenes).flatMap(({ claim, step }) => {
+    return toArray(tell(trace, withOnlyProved(story, proved)).scenes).flatMap(({ claim, step }) => {
       expect(falseClaims(past[step + 1] ?? trace, [claim], protocol)).toEqual([]);
       return [claim.says, claim.because].flatMap((each) => (each === null ? [] : [textOf(each)]));
     });
@@ -188,9 +190,8 @@ describe('the story of a transaction', () => {
   it.each([
     [twoPhase, 'COMMIT'],
     ['protocol: three-phase-commit\nconfig: {variant: skeen}', 'doCommit'],
-  ])('blames an erased disk in %s', (protocol, message) => {
+  ])('does not blame the variant for an erased disk in %s', (protocol, message) => {
     const said = toldIn(protocol, `run until C sends ${message}`, 'wipe P3', 'start P3', 'run settled');
-    expect(said).toContain('The disk of P3 was erased. The protocol relies on what the disks keep.');
     expect(said).toContain('P3 is back, and knows nothing of the transfer.');
     expect(said.join()).not.toContain('takes silence for death');
   });

@@ -153,11 +153,8 @@ function takesOver(past: CommitPast, reached: Milestone, values: Facts): Claim |
   return claimOf(isLate ? 'stopsWaiting' : 'startsBallot', process, values, { because, terms, chapter });
 }
 
-/** Without all rules, or after a lost disk, the usual reasons are not true. */
-const ifCorrect = ({ setup, interventions }: CommitPast): Partial<Claim> =>
-  setup.rulesOff.length === 0 && [...slice(interventions)].every(({ act }) => act.type !== 'wipe')
-    ? {}
-    : { because: null };
+/** Without all rules, the usual reasons are not true. */
+const ifCorrect = ({ setup }: CommitPast): Partial<Claim> => (setup.rulesOff.length === 0 ? {} : { because: null });
 
 function proposes(past: CommitPast, reached: Milestone, values: Facts): Claim {
   const { process, facts } = reached;

@@ -125,11 +125,15 @@ function prepares(past: FastPast, reached: Milestone, values: Facts): Claim {
   );
   if (hasTried) return triesAgain(past, reached, values);
   const sizes = { classic: quorums.classic, fast: quorums.fast, count: acceptors.length };
+  const occurrence = at(past.steps, step)?.occurrence;
+  const isTimeout = occurrence?.type === 'event' && occurrence.event.kind === 'timer';
   const because = happenedIn(past, reached, 'collided')
     ? say('because.startsOver')
     : isClassic({ facts }) && quorums.classic < quorums.fast
       ? say('because.needsFewer', sizes)
-      : say('because.unheard');
+      : isTimeout
+        ? say('because.unheard')
+        : null;
   return isClassic({ facts })
     ? claimOf('classic', process, values, { because, chapter: say('chapter.classic') })
     : claimOf('triesAgain', process, values, { because });

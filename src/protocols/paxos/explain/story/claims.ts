@@ -8,7 +8,7 @@ import { actorOf, worldAt } from '../../../../engine/kernel/run';
 import { at, last, slice } from '../../../../engine/kernel/vector';
 import { isRunning, nameIn, positionOf, processOf, type World } from '../../../../engine/kernel/world';
 import { hasFaultAct } from '../../../shared/act-claims';
-import { forgottenIn, toldLoss } from '../../../shared/forgotten';
+import { toldLoss } from '../../../shared/forgotten';
 import { unusual } from '../../../shared/key-sentences';
 import { about, claim, news } from '../../../shared/story';
 import { newestOf, textOf } from '../../model/ballots';
@@ -19,7 +19,7 @@ import { writeRequest } from '../dialect/request-words';
 import { type Choice, chosenIn, contextOf, phaseOf } from '../group';
 import { hopelessPhase, inVain, isInVain } from '../in-vain';
 import { firstDisks, whyBallotWasIgnored } from './first-disks';
-import { despiteLosses, had, lossBehind, toldLapse } from './forgotten';
+import { had, toldLapse } from './forgotten';
 import type { Claim } from './kinds';
 import {
   brokenClaims,
@@ -53,12 +53,9 @@ export function claims(past: PaxosPast): readonly Claim[] {
           (act) => tellAct(past, withUnserved(past, act)),
           writeRequest,
         );
-  const now = latest === null ? opening(past) : despiteLosses(past, endOfDuel(past, latest));
+  const now = latest === null ? opening(past) : endOfDuel(past, latest);
   return [
-    ...brokenClaims(
-      past,
-      (invariant, values) => lossBehind(past) ?? quorumsApart(past) ?? whyOther(past, invariant, values),
-    ),
+    ...brokenClaims(past, (invariant, values) => quorumsApart(past) ?? whyOther(past, invariant, values)),
     now,
     ...refusals(past),
     ...backOffs(past),
@@ -170,8 +167,8 @@ export function answeredAtOnce<P extends Paxos | FastPaxos>(past: Past<P>): Clai
     return null;
   const [name, { error, value: learned }] = [nameIn(past, target), outcome.result];
   if (error !== null) return null;
-  // Only with all rules and whole disks does a new ballot have the chosen value.
-  const remedy = isShipped(past.setup) && forgottenIn(past).length === 0 ? { because: say('because.missedValue') } : {};
+  // Only with all rules does a new ballot have the chosen value.
+  const remedy = isShipped(past.setup) ? { because: say('because.missedValue') } : {};
   if (learned === null) return claimOf('knowsNothing', target, { name }, remedy);
   return request?.type === 'propose' && request.value !== learned
     ? claimOf('tooLate', target, { name, learned, value: request.value })

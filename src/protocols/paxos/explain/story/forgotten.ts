@@ -48,21 +48,8 @@ export function toldLapse(past: Past<Paxos>, reached: Milestone): Claim | null {
   const because =
     lapse.kind === 'reportsNothing'
       ? say('because.reportsNothing', { ...before.accepted })
-      : say(lapse.kind === 'reusesBallot' ? 'because.reusesBallot' : 'because.wouldRefuse');
+      : lapse.kind === 'reusesBallot'
+        ? say('because.reusesBallot')
+        : had(lapse.lost);
   return claimOf(lapse.kind, reached.process, values, { because: unusual(because), isKey: true });
 }
-
-/** The newest loss that has changed a step. */
-export function lossBehind(past: Past<Paxos>): Sentence | null {
-  if (forgottenIn(past).length === 0) return null;
-  const lost = toArray(past.milestones)
-    .flatMap((reached) => lapseIn(past, reached)?.lost ?? [])
-    .at(-1);
-  return lost === undefined ? null : say('because.forgot', { name: lost.name, what: lost.what });
-}
-
-/** That a chosen value stays is certain only if the disks keep everything. */
-export const despiteLosses = (past: Past<Paxos>, claim: Claim): Claim =>
-  (claim.kind === 'learned' || claim.kind === 'answers') && forgottenIn(past).length > 0
-    ? { ...claim, because: null }
-    : claim;

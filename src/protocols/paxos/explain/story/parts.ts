@@ -12,7 +12,6 @@ import { unusual } from '../../../shared/key-sentences';
 import { laneLabel } from '../../../shared/lane-label';
 import { about, alarm, claim, news } from '../../../shared/story';
 import { sendersTo } from '../../../shared/upcoming';
-import { wipedBefore } from '../../../shared/wiped-before';
 import { textOf } from '../../model/ballots';
 import type { FastPaxos } from '../../model/fast/state';
 import type { MultiPaxos } from '../../model/multi/state';
@@ -122,8 +121,6 @@ export function brokenClaims<P extends ProtocolTypes>(
   if (found === undefined) return [];
   const [rule, ...others] = past.setup.rulesOff;
   const process = found.facts.process as ProcessId;
-  const who = wipedBefore(past, found.step);
-  const reason = who.length === 0 ? say('because.broken') : say('because.wiped', { who, count: who.length });
   const { participant, decision } = found.facts;
   const opposed = [...slice(past.milestones)].find(({ facts }) => facts.decision && facts.decision !== decision);
   const values = {
@@ -140,7 +137,7 @@ export function brokenClaims<P extends ProtocolTypes>(
       because:
         ownReason(found.invariant, values) ??
         (found.invariant === 'one-value-chosen' ? replacedVote(past, found) : null) ??
-        (rule === undefined ? reason : others.length > 0 ? say('because.broken') : say('because.ruleOff', { rule })),
+        (rule === undefined || others.length > 0 ? say('because.broken') : say('because.ruleOff', { rule })),
       ...{ tone: 'broken', about: about(process) },
     }),
   ];

@@ -1,3 +1,4 @@
+import { hasBrokenAssumption } from '../../../../engine/contract/broken-assumptions';
 import type { Past } from '../../../../engine/contract/story';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import type { Facts } from '../../../../engine/kernel/protocol';
@@ -26,11 +27,13 @@ export function quorumsApart(past: Past<Paxos>): Sentence | null {
   return null;
 }
 
-/** How a proposer has come to propose another value than the chosen one, if one rule about the reports of phase 1 is off. */
-export function whyOther({ head, setup }: Past<Paxos>, invariant: string, values: Facts): Sentence | null {
+/** How a proposer has come to propose another value than the chosen one, if one rule about the reports of phase 1 is off, or a disk has lost it. */
+export function whyOther(past: Past<Paxos>, invariant: string, values: Facts): Sentence | null {
+  const { head, setup } = past;
   const promises = contextOf(processOf(head.world, values.process as ProcessId))?.proposer.promises ?? [];
   if (invariant !== 'later-ballots-agree' || promises.length === 0) return null;
   const reporter = promises.find(({ accepted }) => accepted?.value === values.chosen);
+  if (!reporter && hasBrokenAssumption(past)) return say('because.notReported', values);
   const rule = reporter ? 'takes-newest-value' : 'reports-accepted';
   const from = reporter ? nameIn(head.world, reporter.from) : 'none';
   return setup.rulesOff.join() === rule ? say('because.ignoresReport', { ...values, from }) : null;

@@ -107,5 +107,5 @@ it('promises a learner nothing after the disks have lost the chosen value', () =
     'start A1 A2',
     'L1 read',
   );
-  expect(said.at(-1)).toBe('That does not mean that none is chosen. It asks no acceptor.');
+  expect(said.at(-1)).toBe('L1 answers that it knows no value yet.');
 });

@@ -1,3 +1,4 @@
+import { hasBrokenAssumption } from '../../../../engine/contract/broken-assumptions';
 import type { Past } from '../../../../engine/contract/story';
 import type { ProcessId, StepIndex } from '../../../../engine/kernel/ids';
 import { inFlight } from '../../../../engine/kernel/intervene';
@@ -25,8 +26,7 @@ import type { SafetyRule } from '../../model/rules';
 import type { Raft } from '../../model/state';
 import { stableOf, stateOf } from '../cluster';
 import { entryName, entryOn } from './entry-name';
-import { clockOf, lostDisk, unlessOff } from './event';
-import { lossBehind } from './forgotten';
+import { clockOf, unlessOff } from './event';
 import type { Claim } from './kinds';
 import { overviewOf } from './overview';
 import { ruleOff, say } from './say';
@@ -63,12 +63,9 @@ export function brokenClaim(past: Past<Raft>, all: readonly Broken[] = newlyBrok
   const cause = isHurried ? 'old.byHand' : isRiskyRead ? `old.${config.reads}` : 'broken';
   const missed = rulesOff.find((rule) => protects[found.invariant]?.some((each) => each === rule));
   const because =
-    lossBehind(past, found) ??
-    (rulesOff.length === 0 ? lostDisk(past) : null) ??
     erasedSince(past, found) ??
     ownReason(past, found, { name, other: second }) ??
     ruleOff(missed === undefined ? rulesOff : [missed]) ??
-    lostDisk(past) ??
     unlessOff(past, cause, { clock: clockOf(past, process as ProcessId) });
   const actor = typeof process === 'number' ? (process as ProcessId) : null;
   const isLasting = lost !== undefined || found.invariant === 'election-safety';
@@ -91,11 +88,16 @@ function erasedSince(past: Past<Raft>, broken: Broken): Sentence | null {
   return loser ? say('because.overwritten', { loser: nameIn(past, loser.id) }) : null;
 }
 
-/** What the only rule that is off has done, if its name does not say that. */
+/** What the only rule that is off has done, if its name does not say that. After a broken assumption, whose votes have counted. */
 function ownReason(past: Past<Raft>, { invariant, facts, step }: Broken, names: Facts): Sentence | null {
   const { setup, steps } = past;
   const rule = setup.rulesOff.join();
-  if (['one-vote-a-term', 'vote-on-disk'].includes(rule) && invariant === 'election-safety') {
+  const isOutside = hasBrokenAssumption(past);
+  if (isOutside && invariant === 'leader-completeness') {
+    const voters = electorsOf(past, facts.process as ProcessId, step);
+    return say('because.electors', { ...names, voters, count: voters.length });
+  }
+  if ((isOutside || ['one-vote-a-term', 'vote-on-disk'].includes(rule)) && invariant === 'election-safety') {
     const [first = [], second = []] = [facts.other, facts.process].map((id) => electorsOf(past, id as ProcessId, step));
     const voter = first.find((each) => second.includes(each));
     return voter ? say('because.twoMajorities', { voter, isRival: Object.values(names).includes(voter) }) : null;

@@ -10,8 +10,7 @@ import { lastIndex } from '../../model/log';
 import type { Raft } from '../../model/state';
 import { brokenClaim } from './broken-claim';
 import { deposedAgain } from './deposed-again';
-import { despiteForce } from './forced-list';
-import { despiteLosses } from './forgotten';
+import { asTwoClusters } from './forced-list';
 import type { Claim } from './kinds';
 import { latestNews, standing } from './news';
 import { overviewOf } from './overview';
@@ -28,9 +27,8 @@ export function claims(past: Past<Raft>): readonly Claim[] {
   const isAct = news !== null && at(past.steps, news.step)?.occurrence.type === 'act';
   const rest =
     isAct && overviewOf(past.head.world).leader === null ? { ...standing(past.head.world), weight: 0 } : null;
-  return [brokenClaim(past), told, ...situation(past), deposedAgain(past), rest]
-    .flatMap((each) => (each && despiteLosses(past, each)) ?? [])
-    .flatMap((each) => despiteForce(past.head.world, each) ?? []);
+  const alarm = asTwoClusters(past.head.world, brokenClaim(past));
+  return [alarm, told, ...situation(past), deposedAgain(past), rest].filter((each) => each !== null);
 }
 
 /** The page gets plain data. */

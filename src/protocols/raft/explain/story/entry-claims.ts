@@ -15,7 +15,7 @@ import { everyone, isMajority, votersOf } from '../../model/members';
 import type { Raft, RaftRequest, RaftResult } from '../../model/state';
 import { contextOf, leaderOf, membersOf, type Server, stableOf, stateOf } from '../cluster';
 import { entryName, entryOn, shortened, shortRequest } from './entry-name';
-import { clockOf, type Event, logRuleOff, lostDisk, unlessOff } from './event';
+import { clockOf, type Event, logRuleOff, unlessOff } from './event';
 import { whyOlderEntryGoes } from './first-disks';
 import { inheritedWrite } from './inherited-write';
 import type { Claim } from './kinds';
@@ -281,7 +281,7 @@ export function dropped({ past, step, world, actor }: Event, { first, last }: Fa
   const added = lastIndex(stableOf(processOf(world, actor) as Server).log) - Number(first) + 1;
   const values = { name: nameIn(world, actor), count, ...(isRepaired ? { added } : {}) };
   const older = log && whyOlderEntryGoes(past, log, Number(first));
-  const cause = lostDisk(past) ?? logRuleOff(world) ?? (older?.isInDoubt ? older.because : null);
+  const cause = logRuleOff(world) ?? (older?.isInDoubt ? older.because : null);
   const request = lost ? shortRequest(lost) : 'none';
   // The run knows only its own clients.
   const usual = (!lost && older?.because) || say('because.drops', { request, lost: lostIn(step.effects) });

@@ -3,14 +3,10 @@ import type { ProcessId } from '../../../../engine/kernel/ids';
 import type { RuleId } from '../../../../engine/kernel/protocol';
 import type { Sentence } from '../../../../engine/kernel/sentence';
 import type { Step } from '../../../../engine/kernel/trace';
-import { last, toArray } from '../../../../engine/kernel/vector';
+import { toArray } from '../../../../engine/kernel/vector';
 import { processOf, type World } from '../../../../engine/kernel/world';
-import { forgottenIn } from '../../../shared/forgotten';
-import { wipedBefore } from '../../../shared/wiped-before';
 import type { SafetyRule } from '../../model/rules';
 import type { Raft } from '../../model/state';
-import { forcedBlame } from './forced-list';
-import { blame, lossBehind } from './forgotten';
 import { say } from './say';
 
 /** What a claim about an event can use. */
@@ -85,19 +81,4 @@ export function unlessOff(
 export function logRuleOff({ setup }: Pick<World<Raft>, 'setup'>): Sentence | null {
   const rule = setup.rulesOff.find((each) => !answerRules.includes(each));
   return rule === undefined ? null : say('because.ruleOff', { rule });
-}
-
-/** Raft relies on what the disks keep. So if the rules about the log are on and a property is broken, a lost or changed disk is the reason. */
-export function lostDisk(past: Past<Raft>): Sentence | null {
-  const newest = last(past.violations);
-  if (newest === undefined || logRuleOff(past) !== null) return null;
-  const who = wipedBefore(past, newest.step);
-  // A read that does not ask a majority can be old without any loss.
-  const isReadSafe = !['lease', 'leader', 'follower'].includes(past.setup.config.reads);
-  const first = toArray(past.violations).find(({ invariant }) => isReadSafe || invariant !== 'fresh-reads');
-  const lost = first && forgottenIn(past).findLast(({ step }) => step <= first.step);
-  const forced = first && forcedBlame(past, who.length > 0 || lost !== undefined);
-  if (forced) return forced;
-  if (who.length > 0) return say('because.wiped', { who, count: who.length });
-  return first && lost ? (lossBehind(past, first) ?? blame(lost)) : null;
 }

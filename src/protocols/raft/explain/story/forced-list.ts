@@ -1,10 +1,10 @@
 import type { Past, WhatIf } from '../../../../engine/contract/story';
-import type { ProcessId, StepIndex } from '../../../../engine/kernel/ids';
+import type { ProcessId } from '../../../../engine/kernel/ids';
 import type { Facts } from '../../../../engine/kernel/protocol';
 import { actorOf, arrivalIn, worldAt } from '../../../../engine/kernel/run';
 import type { Sentence } from '../../../../engine/kernel/sentence';
 import type { Step } from '../../../../engine/kernel/trace';
-import { at, toArray } from '../../../../engine/kernel/vector';
+import { toArray } from '../../../../engine/kernel/vector';
 import { isRunning, nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { ofTypes } from '../../../shared/faults/timeouts';
 import { unusual } from '../../../shared/key-sentences';
@@ -24,20 +24,10 @@ import { positionOfRequest } from './stale-read';
 
 // What the story says after a server has started with its own list of voters.
 
-const isForced = ({ processes }: World<Raft>): boolean => processes.some(({ disk }) => disk.voters !== null);
+export const isForced = ({ processes }: World<Raft>): boolean => processes.some(({ disk }) => disk.voters !== null);
 
 const lists = (world: World<Raft>, id: ProcessId, other: ProcessId): boolean =>
   everyone(membersOf(world, id)).includes(other);
-
-interface Force {
-  readonly process: ProcessId;
-  readonly step: StepIndex;
-}
-
-const forcesIn = ({ interventions }: Past<Raft>): readonly Force[] =>
-  toArray(interventions).flatMap(({ act, step }) =>
-    act.type === 'start' && act.voters ? { process: act.process, step } : [],
-  );
 
 /** How many confirmed writes the log of a server lacks, with the first and the last of them. */
 function lackedBy(past: Past<Raft>, world: World<Raft>, id: ProcessId): Facts {
@@ -160,40 +150,9 @@ export function twoClusters(world: World<Raft>): Claim | null {
   return claimOf('twoClusters', null, values, more);
 }
 
-/** Blames a forced list for a broken property. If a disk has lost something too, only a list that has changed the voters is to blame. */
-export function forcedBlame(past: Past<Raft>, hasLoss: boolean): Sentence | null {
-  const broken = toArray(past.violations).at(-1)?.step ?? 0;
-  const changes = ({ process, step }: Force): boolean =>
-    !haveSameVoters(membersOf(worldAt(past, step - 1), process), membersOf(worldAt(past, step), process));
-  const forces = forcesIn(past).filter((each) => each.step <= broken && (!hasLoss || changes(each)));
-  const names = [...new Set(forces.map(({ process }) => nameIn(past, process)))];
-  if (names.length === 0) return null;
-  const all = { name: names[0] ?? '', second: names[1] ?? '', servers: names.length };
-  const blame = (id: string, process: ProcessId): Sentence => say(`because.${id}`, { name: nameIn(past, process) });
-  if (rivalLeaders(past.head.world) !== null) return say('because.byForce.split', all);
-  const erased = byOutsider(past, forces, 'truncated');
-  if (erased !== undefined) return blame('byForce.erased', erased);
-  const deposed = byOutsider(past, forces, 'steppedDown');
-  return deposed === undefined ? say('because.byForce', all) : blame('byForce.reached', deposed);
-}
-
-/** A server with a forced list to which this has happened on a message from outside its list. */
-const byOutsider = (past: Past<Raft>, forces: readonly Force[], what: Raft['milestone']): ProcessId | undefined =>
-  toArray(past.milestones).findLast(({ milestone, process, step }) => {
-    const isSince = milestone === what && forces.some((each) => each.process === process && each.step < step);
-    const taken = isSince ? at(past.steps, step) : undefined;
-    const from = taken && arrivalIn(taken)?.from;
-    return from !== undefined && !lists(worldAt(past, step - 1), process, from);
-  })?.process;
-
-/** Takes from a claim what is true only of one cluster. Null if that is the claim itself. */
-export function despiteForce(world: World<Raft>, claim: Claim): Claim | null {
-  if (!isForced(world)) return claim;
-  const { kind, because } = claim;
-  const both = kind === 'broken' ? twoClusters(world) : null;
-  if (both !== null) return { ...claim, says: both.says, about: both.about, entries: undefined, next: both.next };
-  // Servers that the list has left out can be a majority of the old list.
-  if (kind === 'unsafe' || kind === 'removed') return null;
-  const promises = kind === 'older' || (kind === 'committed' && because?.values.need !== 1);
-  return promises ? { ...claim, because: null } : claim;
+/** While two clusters accept writes, that says more than the property which they have broken. */
+export function asTwoClusters(world: World<Raft>, alarm: Claim | null): Claim | null {
+  const both = alarm && twoClusters(world);
+  if (alarm === null || both === null) return alarm;
+  return { ...alarm, says: both.says, because: both.because, about: both.about, entries: undefined, next: both.next };
 }

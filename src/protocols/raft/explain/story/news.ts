@@ -27,7 +27,6 @@ import {
 import { answered, commitClaim, dropped, membersCommitted } from './entry-claims';
 import type { Event } from './event';
 import { bringsOutsideLeader, forkedCommit, goesOn, outsideLeaderClaim, whyDeposed } from './forced-list';
-import { toldBlindVote, withShorterLog } from './forgotten';
 import type { Claim } from './kinds';
 import { newcomerRules, toldNewcomers } from './newcomer-claims';
 import { toldOvertaken } from './overtaken-entries';
@@ -142,7 +141,6 @@ function effectClaim(event: Event, effect: Effect<Raft>): Claim | null {
   if (effect.type === 'send' && isVote(effect))
     return (
       toldSecondVote(event, effect.to, effect.message.term) ??
-      toldBlindVote(event, effect.to, effect.message.term) ??
       toldBadVote(event, effect.to, effect.message.term) ??
       toldListVote(event, effect.to, effect.message.term) ??
       toldVote(event, effect.to, effect.message.term)
@@ -152,7 +150,7 @@ function effectClaim(event: Event, effect: Effect<Raft>): Claim | null {
   const { milestone, facts } = effect;
   switch (milestone) {
     case 'campaigned':
-      return withShorterLog(event, toldCampaign(event, Number(facts.term)));
+      return toldCampaign(event, Number(facts.term));
     case 'leaderElected':
       return toldWin(event, Number(facts.term));
     case 'steppedDown':

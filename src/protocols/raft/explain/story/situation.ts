@@ -17,7 +17,7 @@ import type { Raft, Read } from '../../model/state';
 import { contextOf, isOpen, leaders, membersOf, type Server, stateOf, termOf, wouldVote } from '../cluster';
 import { entryName } from './entry-name';
 import { unlessOff } from './event';
-import { twoClusters } from './forced-list';
+import { isForced, twoClusters } from './forced-list';
 import { ifErased } from './if-erased';
 import type { Claim } from './kinds';
 import { isRemoved, waitingIn } from './member-changes';
@@ -62,7 +62,9 @@ export function tooFew(world: World<Raft>): Claim | null {
   const all = world.processes.flatMap((server) => (isUp(server) ? [server.id] : []));
   const lists = all.map((id) => membersOf(world, id));
   if (lists.some((each) => areEnough(each, all))) return null;
-  const members = [overviewOf(world).members, ...lists].find((each) => !areEnough(each, all));
+  // A forced list binds only its own server, which can be down.
+  const common = isForced(world) && lists.length > 0 ? [] : [overviewOf(world).members];
+  const members = [...common, ...lists].find((each) => !areEnough(each, all));
   if (members === undefined) return null;
   const voters = votersOf(members);
   const up = voters.filter((id) => all.includes(id));

@@ -109,7 +109,7 @@ it('does not call a dropped entry uncommitted if a lost disk has cost it its maj
     'run 1ms\ntimer S1 electionTimeout in 0ms\nrun settled\ncrash S5 S6 S7\nS1 set x 1\nrun 30ms\nexpect request 1 ok';
   const all = said(`---\n${written}\nwipe S4\ncrash S1 S2 S3\nstart S4 S5 S6 S7\nrun 1s\nstart all\nrun 1s`);
   const drops = all.filter((text) => /^S\d (drops|replaces)/.test(text));
-  expect(drops).toEqual([1, 2, 3].map(() => expect.stringContaining('S4 had lost its disk.')));
+  expect(drops).toEqual([1, 2, 3].map(() => expect.not.stringContaining('never committed')));
 });
 
 it('shows the message that tells a follower of a commit, also after its sender has died', () => {

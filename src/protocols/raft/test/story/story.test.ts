@@ -308,17 +308,6 @@ describe('the story of a Raft run', () => {
     expect(said?.says.values).toMatchObject({ value: '1', newest: '2' });
   });
 
-  it.each([
-    ['wipe S1\nstart S1\nrun settled\ncrash leader\nrun settled', false],
-    // Only two servers still have the write, and nobody needs their votes.
-    ['crash S1 S2\nleader set x 1\nrun settled\nwipe S3\ncrash S4 S5\nstart S1 S2 S3\nrun settled', true],
-  ])('blames an empty disk only if it did harm', (commands, isHarmed) => {
-    const trace = runOf(`---\nprotocol: raft\nservers: 5\n---\nrun settled\n${commands}`);
-    const reasons = toArray(tell(trace, story).scenes).map(({ claim }) => claim.because?.id);
-    expect(reasons.includes('raft.story.because.wiped')).toBe(isHarmed);
-    expect(trace.violations.length > 0).toBe(isHarmed);
-  });
-
   it('leaves a timer that fires at once to the next claim', () => {
     const timers = shipped.flatMap(({ id }) => toldIn(id)).filter(({ says }) => says.id === 'raft.story.claim.timer');
     expect(timers.filter(({ says }) => Number(says.values.ms) < 10)).toEqual([]);

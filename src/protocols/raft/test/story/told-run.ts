@@ -6,10 +6,12 @@ import type { Sentence } from '../../../../engine/kernel/sentence';
 import { slice } from '../../../../engine/kernel/vector';
 import { isRunning, nameIn } from '../../../../engine/kernel/world';
 import { type Speech, silence, speak } from '../../../../engine/story/speech';
+import { withOnlyProved } from '../../../shared/faults/only-proved';
 import { wrongLabels } from '../../../shared/test/labels';
 import { impossibleIn } from '../../../shared/test/what-if';
+import { proved } from '../../explain/story/proved';
 import { tooFew } from '../../explain/story/situation';
-import { story } from '../../explain/story/story';
+import { story as usual } from '../../explain/story/story';
 import { termAt } from '../../model/log';
 import type { Raft } from '../../model/state';
 import { actTruths, crashTruths } from './act-truths';
@@ -24,6 +26,8 @@ import { areEnoughUp, hasForgotten, isCut } from './observed';
 import { oneWayTruths } from './one-way-truths';
 import { sessionTruths } from './session-truths';
 import { firstTruths, lastingTruths } from './truths';
+
+const story = withOnlyProved(usual, proved);
 
 /** A run that was told up to its end. */
 export interface Told {

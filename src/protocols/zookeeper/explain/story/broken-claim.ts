@@ -3,7 +3,7 @@ import type { ProcessId } from '../../../../engine/kernel/ids';
 import { newlyBroken, worldAt } from '../../../../engine/kernel/run';
 import type { Sentence } from '../../../../engine/kernel/sentence';
 import { toArray } from '../../../../engine/kernel/vector';
-import { nameIn, processOf, type World } from '../../../../engine/kernel/world';
+import { nameIn } from '../../../../engine/kernel/world';
 import { about, alarm, claim } from '../../../shared/story';
 import type { ZooKeeper } from '../../model/state';
 import { parseZxid, shortZxid } from '../../model/zxid';
@@ -14,24 +14,13 @@ import { ruleOff } from './write-claims';
 
 type Broken = ReturnType<typeof newlyBroken>[number];
 
-/** Why an invariant could break: the lists of voters differ, a rule is off, a disk has lost what it had written, or ZooKeeper itself has a bug. */
+/** Why an invariant could break: the lists of voters differ, a rule is off, or ZooKeeper itself has a bug. */
 function causeOf(past: Past<ZooKeeper>, { step }: Broken): Sentence | null {
   if (allowsTwoQuorums(worldAt(past, step))) return say('because.listsDiffer');
-  const { rulesOff } = past.setup;
-  const wiped = toArray(past.interventions).flatMap((done) =>
-    done.act.type === 'wipe' && done.step < step && hadData(worldAt(past, done.step - 1), done.act.process)
-      ? [done.act.process]
-      : [],
-  );
-  const who = past.setup.processes.filter(({ id }) => wiped.includes(id)).map(({ name }) => name);
-  if (who.length === 0) return ruleOff(rulesOff) ?? (toArray(past.steps).some(keepsWrite) ? knownBug : null);
-  return rulesOff.length > 0 ? null : say('because.wiped', { who });
+  return ruleOff(past.setup.rulesOff) ?? (toArray(past.steps).some(keepsWrite) ? knownBug : null);
 }
 
 const knownBug: Sentence = { id: 'zookeeper.rule.kept-after-truncation', values: {} };
-
-const hadData = (world: World<ZooKeeper>, id: ProcessId): boolean =>
-  (processOf(world, id)?.disk.stable.acceptedEpoch ?? 0) > 0;
 
 /** The sentences of these invariants tell what has happened, and not how a server stands. */
 const aboutPast = [

@@ -238,9 +238,7 @@ function safetyClaim(world: World<ZooKeeper>, zxid: Zxid): Claim {
   const counted = { ...values, have: have.length, ...withoutObservers(config) };
   return claimOf(isSafe ? 'committed' : 'unsafe', null, isSafe ? values : counted, {
     because: isSafe ? whyCommitted(world, zxid) : (ruleOff(rulesOff) ?? say('because.unsafe')),
-    ...(isSafe
-      ? { says: { ...say('claim.committed', values), factId: 'zookeeper.story.claim.onlyCommitted' } }
-      : { zxid }),
+    ...(!isSafe && { zxid }),
     about: about(...config.voters),
     terms: [say('term.zxid'), ...(isSafe ? whatMayFail(world) : [])],
   });

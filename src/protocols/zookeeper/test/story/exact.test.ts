@@ -113,16 +113,6 @@ describe('the exact words of the ZooKeeper story', () => {
     expect(said.slice(-2)).toEqual(['S1 dies.', 'Its memory is gone. Its disk remains.']);
   });
 
-  it('names all servers whose lost disks explain a lost write', () => {
-    const names = 'S1 S2 S3 S4';
-    const lost = ['S1 create /a', 'run settled', `wipe ${names}`, 'crash S5', `start ${names}`, 'run settled'];
-    const { trace } = performanceOf([...settled(5), ...lost, 'S1 create /b', 'run settled'].join('\n'));
-    const because = story.claims(trace)[0]?.because;
-    expect(because && createTranslator('en')(because.id, because.values)).toBe(
-      'S1, S2, S3, S4 lost all data. ZooKeeper relies on its disks.',
-    );
-  });
-
   it('does not say that a server votes while it still follows the dead leader', () => {
     const said = toldIn(...settled(5), 'S1 create /a', 'run settled', 'crash leader', 'run 2ms');
     expect(said.at(-2)).toBe('Servers that look for a leader exchange their votes.');

@@ -219,16 +219,11 @@ describe('the story of a ZooKeeper run', () => {
     expect(said.join()).not.toContain('It may be committed');
   });
 
-  it.each([
-    ['on', 'crash S1', 'wipe S2', 'wiped'],
-    ['off', 'crash S1 S2', 'run 1ms', 'ruleOff'],
-    // Either of them can be the cause.
-    ['off', 'crash S1 S2', 'wipe S2', 'broken'],
-  ])('says why a write is lost: majority-commits is %s, %s, %s', (rule, first, second, reason) => {
-    const front = ['---', 'servers: 3', `rules: {majority-commits: ${rule}}`, '---', 'run settled', first];
-    const lost = ['S3 create /a', 'run 100ms', second, 'crash S3', 'start S1 S2', 'run settled'];
+  it('names the rule that is off if a write is lost', () => {
+    const front = ['---', 'servers: 3', 'rules: {majority-commits: off}', '---', 'run settled', 'crash S1 S2'];
+    const lost = ['S3 create /a', 'run 100ms', 'crash S3', 'start S1 S2', 'run settled'];
     const { trace } = perform(scriptOf([...front, ...lost, 'S1 create /b', 'run settled'].join('\n')));
-    expect(story.claims(trace)[0]?.because?.id).toBe(`zookeeper.story.because.${reason}`);
+    expect(story.claims(trace)[0]?.because?.id).toBe('zookeeper.story.because.ruleOff');
   });
 
   it.each(['on', 'off'])('says that the next leader has a write only if the newest log wins (%s)', (rule) => {
