@@ -7,12 +7,6 @@ import { keyScenes, keySentencesOf } from '../../src/engine/narration/key-scenes
 import { openScenario } from '../../src/engine/runs/opening';
 import { tell } from '../../src/engine/story/telling';
 import { storyOf, writeStory } from '../../src/engine/trace-formats/write-story';
-import { proved as atomicCommit } from '../../src/protocols/atomic-commit/explain/story/proved';
-import { proved as paxos } from '../../src/protocols/paxos/explain/proved';
-import { proved as raftTexts } from '../../src/protocols/raft/explain/story/proved';
-import { proved as sagas } from '../../src/protocols/sagas/explain/proved';
-import { sharedReasons } from '../../src/protocols/shared/faults/only-proved';
-import { proved as zooKeeper } from '../../src/protocols/zookeeper-service/explain/story/proved';
 import { sourceOf } from '../../src/state/player/source-fixture';
 import { written } from '../trace-formats/report-parts';
 
@@ -129,14 +123,4 @@ it('the step trace does not say that an acceptor has never promised if it has fo
   const table = await written(`---; protocol: paxos; ---; ${lines}`.replaceAll('; ', '\n'), 'markdown');
   expect(table).toMatch(/promised nothing yet.*no promise on disk/s);
   expect(table).not.toMatch(/forgets.*promised nothing yet/s);
-});
-
-it('every text that a story may keep exists', () => {
-  const ids = [atomicCommit, paxos, raftTexts, sagas, zooKeeper].flatMap(({ kept, headlines = {} }) => [
-    ...kept,
-    ...Object.entries(headlines).flat(),
-  ]);
-  expect(
-    [...sharedReasons, ...ids].filter((id) => id !== null && words({ id, values: {}, defaultText: '?' }) === '?'),
-  ).toEqual([]);
 });

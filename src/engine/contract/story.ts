@@ -114,6 +114,10 @@ export interface StorySentence extends Sentence {
   readonly isUnusual?: true;
   /** The name of that surprise, by which a key sentence can tell it in one line. */
   readonly surprise?: string;
+  /** It holds without intact disks and quorums that meet. After a broken assumption, other reasons and key sentences are left out. */
+  readonly isProved?: true;
+  /** Its form after a broken assumption, if it is a headline that predicts or explains. With null, its claim is left out. */
+  readonly statedId?: string | null;
   /** Its form in a run that is written out, where it would mislead without the motion around it. */
   readonly listId?: string;
   /** Its form inside another sentence, which has more room than a card. */
@@ -211,10 +215,6 @@ export interface WhatIf {
 
 /** An epoch, a term or a ballot. `vacant` means that nobody leads yet, `none` that the process has no epoch. The outcomes of a transaction have colours too. */
 export type Era = number | 'vacant' | 'none' | 'commit' | 'abort';
-/** How many colours the page has for them. */
-export const eraColours = 5;
-/** Each epoch or term has the next colour, and after the last one the first. */
-export const usualColour = (era: number): number => ((era - 1) % eraColours) + 1;
 
 export interface Coloured {
   readonly era: Era;

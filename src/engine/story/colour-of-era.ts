@@ -1,4 +1,5 @@
-import { type Era, usualColour } from '../contract/story';
+import { usualColour } from '../contract/era-colours';
+import type { Era } from '../contract/story';
 
 /** The number of its colour, if it has one of those. Epoch 0 has none, because nobody leads it. */
 export function colourOfEra(era: Era): number | 'vacant' | 'none' {

@@ -13,7 +13,7 @@ import { hasCutLink, isRunning, nameIn, positionOf, processOf, sidesOf, type Wor
 import { rangeText } from '../../engine/text/range-text';
 import { unusual } from './key-sentences';
 import { linksAtOnce, namesOf } from './links-at-once';
-import { about, claim, general, news } from './story';
+import { about, claim, general, generalFact, news } from './story';
 import { timingAtOnce } from './timing-claim';
 
 const chapters: Readonly<Record<string, string>> = {
@@ -51,7 +51,7 @@ export function actClaims<P extends ProtocolTypes>(
   const values = { ...valuesOf(past, act, request), ...(act.type === 'partition' && parts(past, voters, act.heals)) };
   const chapter = chapters[act.type];
   const because: Sentence | null = explained.has(act.type)
-    ? general(`${id}.because`, values)
+    ? generalFact(`${id}.because`, values)
     : whyUnanswered(past, act);
   // Neighbours with the same title are one chapter, so a title has only the values that it shows.
   const shown: Facts = 'name' in values ? { name: values.name } : {};
@@ -82,7 +82,9 @@ const alreadyDown = <P extends ProtocolTypes>(past: Past<P>, actor: ProcessId): 
 /** Why a client waits for a process that does not run. */
 function whyUnanswered<P extends ProtocolTypes>({ head: { world } }: Past<P>, act: Act<P>): Sentence | null {
   const status = act.type === 'request' ? processOf(world, act.process)?.status : 'up';
-  return status === 'up' ? null : unusual(general(`story.act.request.${status === 'paused' ? 'paused' : 'down'}`, {}));
+  return status === 'up'
+    ? null
+    : unusual(generalFact(`story.act.request.${status === 'paused' ? 'paused' : 'down'}`, {}));
 }
 
 function aboutMessages<P extends ProtocolTypes>(past: Past<P>, id: MessageId): readonly Claim<ActKind>[] {
@@ -90,7 +92,7 @@ function aboutMessages<P extends ProtocolTypes>(past: Past<P>, id: MessageId): r
   if (meant === null) return [];
   const { type, what, from, to, breaks = false } = meant;
   const values = { ...namesOf(past, meant), ...(what !== null && { what }) };
-  const because = what === null ? null : general('story.act.message', { ...values, breaks });
+  const because = what === null ? null : generalFact('story.act.message', { ...values, breaks });
   const only = from.length + to.length === 2 ? [{ type: 'message', id } as const] : [];
   return [
     claim(`act.${type}`, general(`story.act.${type}`, values), news, {

@@ -8,7 +8,7 @@ import type { Sentence } from '../../engine/kernel/sentence';
 import { at, toArray } from '../../engine/kernel/vector';
 import { nameIn, processOf } from '../../engine/kernel/world';
 import { unusual } from './key-sentences';
-import { general } from './story';
+import { general, generalFact } from './story';
 
 /** An act `forget` that has taken something from a disk. */
 export interface Forgotten<P extends ProtocolTypes> {
@@ -61,7 +61,7 @@ export function toldLoss<P extends ProtocolTypes>(
   const lost = forgottenIn(past).findLast(({ process }) => process === act.process);
   if (act.type === 'forget' && lost?.step !== step) {
     const says = general('story.inVain.act.forget', { name: nameIn(past, act.process) });
-    return { says, because: general('story.inVain.act.forget.because', {}) };
+    return { says, because: generalFact('story.inVain.act.forget.because', {}) };
   }
   if (lost === undefined) return null;
   const values = { name: lost.name, what: lost.what, count: lost.count };

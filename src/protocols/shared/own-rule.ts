@@ -1,5 +1,6 @@
 import type { Portrait } from '../../engine/contract/describe';
 import type { ProtocolEntry } from '../../engine/contract/entry';
+import type { StorySentence } from '../../engine/contract/story';
 import { type Claim, isToken, type Past, type Place, type Story } from '../../engine/contract/story';
 import { type Call, callsIn, failureSentence } from '../../engine/kernel/code';
 import { oncePer } from '../../engine/kernel/once-per';
@@ -120,9 +121,10 @@ function flattened(value: unknown, path = ''): Facts {
 function relabelled<P extends ProtocolTypes>(story: Story<P>, catalogue: string, { labels }: OwnRules): Story<P> {
   const { claims, place, face, period } = story;
   if (!labels || !face) return story;
-  const label = (sentence: Sentence): Sentence => {
+  const label = (sentence: StorySentence): StorySentence => {
     const other = labels[sentence.id.slice(catalogue.length + 1)];
-    return other ? { ...sentence, id: `${catalogue}.${other}` } : sentence;
+    const { statedId: _, ...rest } = sentence;
+    return other ? { ...rest, id: `${catalogue}.${other}` } : sentence;
   };
   const line = (parts: Place['stance']): Place['stance'] => parts.map((part) => (isToken(part) ? part : label(part)));
   const ownPlace = oncePer(

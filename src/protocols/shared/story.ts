@@ -16,6 +16,7 @@ import type { Facts, ProtocolTypes } from '../../engine/kernel/protocol';
 import { actorOf } from '../../engine/kernel/run';
 import { last } from '../../engine/kernel/vector';
 import { isRunning, nameIn, type Process, processOf, type World } from '../../engine/kernel/world';
+import { proved } from './proved';
 
 /** All ordinary claims have the same weight, so the page says the newest. A broken property is heavier. */
 export const news = 3;
@@ -47,6 +48,9 @@ export const claim = <Kind extends string>(
 
 /** A sentence that every protocol would say. */
 export const general = (id: string, values: Facts): StorySentence => ({ id, values, isGeneral: true });
+
+/** One that also stays true after a broken assumption. */
+export const generalFact = (id: string, values: Facts): StorySentence => proved(general(id, values));
 
 /** Gives the tokens of a message its name. A token that has a name keeps it. */
 export const named = (name: string, tokens: readonly Token[]): readonly Token[] =>

@@ -12,32 +12,27 @@ import { isInDoubt, isTrying } from './commit/group';
 import { contextOf } from './group';
 import { hopelessPhase, type Variant } from './in-vain';
 import { leaderOf, contextOf as serverOf, stableOf, stateOf } from './multi/cluster';
-import { proved } from './proved';
 import { basicTimeouts, commitTimeouts, fastTimeouts, multiTimeouts } from './timeouts';
 
 const explains = ['inVain'];
 
 export const basicFaults: Faults<Paxos> = {
-  proved,
   waitIn: (world) => acceptorWait(world, isProposing),
   timeouts: basicTimeouts,
   explains,
 };
 export const fastFaults: Faults<FastPaxos> = {
-  proved,
   waitIn: (world) => acceptorWait(world, isProposing),
   timeouts: fastTimeouts,
   explains,
 };
 export const multiFaults: Faults<MultiPaxos> = {
-  proved,
   waitIn: serverWait,
   timeouts: multiTimeouts,
   explains,
   keeps: ['lostClient'],
 };
 export const commitFaults: Faults<PaxosCommit> = {
-  proved,
   waitIn: (world) => acceptorWait(world, isTrying) ?? leaderWait(world),
   timeouts: commitTimeouts,
   explains,

@@ -7,7 +7,7 @@ import { unusual } from '../../shared/key-sentences';
 import { isQuorum, needed, type Phase, type Quorums } from '../model/quorums';
 import { reachedBy } from './reached-by';
 import type { Claim } from './story/kinds';
-import { claimOf, type Milestone, say } from './story/parts';
+import { fact, factClaim, type Milestone } from './story/parts';
 
 // A proposer without a quorum tries forever. The story shows two attempts, says why they fail, and ends.
 
@@ -49,10 +49,10 @@ export function inVain<P extends Variant>(past: Past<P>, { milestone, process }:
   if (!phase || processOf(past.head.world, process)?.status !== 'up') return null;
   const { quorums, acceptors } = past.setup.config;
   const values = { name: nameIn(past, process), need: needed(quorums, acceptors, phase), of: acceptors.length };
-  return claimOf(
+  return factClaim(
     'inVain',
     process,
     values,
-    quorums.type === 'grid' ? { because: unusual(say('because.noLine', { phase })) } : {},
+    quorums.type === 'grid' ? { because: unusual(fact('because.noLine', { phase })) } : {},
   );
 }

@@ -57,7 +57,12 @@ it('the reason says so if the tally lacks a vote that was given', () => {
     ),
   );
   const reasons = toArray(tell(trace, story).scenes).map(({ claim }) => claim.because);
-  expect(reasons).toContainEqual({ id: 'raft.story.because.votesMissed', values: { missed: 1 }, isUnusual: true });
+  expect(reasons).toContainEqual({
+    id: 'raft.story.because.votesMissed',
+    values: { missed: 1 },
+    isProved: true,
+    isUnusual: true,
+  });
 });
 
 it.each(['1, 6, 11', '2, 3, 7, 12', '4, 8'])(

@@ -3,11 +3,10 @@ import { nameIn, processOf, type World } from '../../../engine/kernel/world';
 import type { Wait } from '../../shared/faults/wait';
 import type { Faults } from '../../shared/faults/with-faults';
 import { dueCalls, orderService, recordOf, type Shop, services, stock } from '../model/state';
-import { proved } from './proved';
-import { diskOf, obstacleTo, say, stateOf } from './situation';
+import { diskOf, fact, obstacleTo, say, stateOf } from './situation';
 import { timeouts } from './timeouts';
 
-export const faults: Faults<Shop> = { proved, waitIn, timeouts, explains: ['retried'] };
+export const faults: Faults<Shop> = { waitIn, timeouts, explains: ['retried'] };
 
 function waitIn(world: World<Shop>): Wait | null {
   const caller = processOf(world, orderService);
@@ -35,7 +34,7 @@ function waitForCaller(world: World<Shop>): Wait {
   const id = isComplete(world, order) ? 'story.inOutbox' : 'story.waits';
   const sentences = {
     says: say(id, values),
-    because: say(`${id}.because`, values),
+    because: fact(`${id}.because`, values),
     reason: say(`${id}.reason`, values),
   };
   return { ...wait, who: services, sentences, because: stillHeld(world, 'story.held.stopped') };

@@ -3,6 +3,7 @@ import type { KeySentences } from '../../../engine/contract/key-sentences';
 import type { Claim, StorySentence } from '../../../engine/contract/story';
 import type { Setup } from '../../../engine/kernel/world';
 import { sharedKeySentences, twoLines } from '../../shared/key-sentences';
+import { proved } from '../../shared/proved';
 import { type Milestone, type Pattern, type Shop, stock } from '../model/state';
 import { say } from './situation';
 
@@ -11,10 +12,11 @@ type Table = KeySentences<Milestone | ActKind | 'idle'>;
 export const keySentences = ({ config }: Setup<Shop>): Table => tables[config.pattern];
 
 const line = ({ kind, says }: Claim): StorySentence => say(`story.key.${kind}`, says.values);
+const factLine = (claim: Claim): StorySentence => proved(line(claim));
 
 /** The line tells only the milestone's own reason. A wait or a failed order can have replaced that. */
 const lineWithCause = (claim: Claim): StorySentence | null =>
-  claim.because?.surprise === claim.kind ? line(claim) : null;
+  claim.because?.surprise === claim.kind ? factLine(claim) : null;
 
 const common: Table = {
   ...sharedKeySentences,
@@ -46,14 +48,14 @@ const tables: Readonly<Record<Pattern, Table>> = {
     applied: {
       opening: (claim) => twoLines(say, `story.opening.${claim.actor === stock ? 'stock' : 'account'}`)(claim),
     },
-    compensated: { says: line },
+    compensated: { says: factLine },
     completed: { opening: ({ says }) => ({ says, because: say('story.opening.completed.because') }) },
   },
   tcc: {
     ...undoing,
-    begun: { says: line, covers: ['tried'] },
+    begun: { says: factLine, covers: ['tried'] },
     tried: {},
-    confirming: { says: line, covers: ['confirmed'] },
+    confirming: { says: factLine, covers: ['confirmed'] },
     confirmed: {},
     released: {},
   },

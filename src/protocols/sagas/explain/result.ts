@@ -5,7 +5,7 @@ import { last, toArray } from '../../../engine/kernel/vector';
 import type { Reached } from '../../../engine/kernel/world';
 import { unusual } from '../../shared/key-sentences';
 import { account, orderService, recordOf, type Shop, services, stock } from '../model/state';
-import { diskOf, say } from './situation';
+import { diskOf, fact, say } from './situation';
 
 /** How the order of the newest request has ended. Null while a call is open. */
 export function result(past: Past<Shop>, lastClaim: Claim): Result | null {
@@ -53,7 +53,7 @@ function whyCancelled(milestones: readonly Reached[], hasWholeLine: boolean): Se
       ? 'money'
       : 'nothing';
   if (reason === null) return null;
-  const why = say('story.result.cancelled', { reason, returned });
+  const why = fact('story.result.cancelled', { reason, returned });
   // A tab whose first order times out must end on that, and not on an invitation.
   return reason === 'timeout' ? unusual(why) : why;
 }

@@ -1,10 +1,15 @@
+import type { StorySentence } from '../../../engine/contract/story';
 import type { ProcessId } from '../../../engine/kernel/ids';
 import type { Facts } from '../../../engine/kernel/protocol';
 import type { Sentence } from '../../../engine/kernel/sentence';
 import { isRunning, type Process, positionOf, processOf, type World } from '../../../engine/kernel/world';
+import { proved } from '../../shared/proved';
 import { type Database, emptyDatabase, orderService, recordOf, type Shop, type StepRecord } from '../model/state';
 
 export const say = (id: string, values: Facts = {}): Sentence => ({ id: `sagas.${id}`, values });
+
+/** A text that stays true after a broken assumption. */
+export const fact = (id: string, values: Facts = {}): StorySentence => proved(say(id, values));
 
 /** What a process has committed. */
 export const diskOf = (world: World<Shop>, id: ProcessId): Database =>

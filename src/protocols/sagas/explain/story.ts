@@ -10,6 +10,7 @@ import { at, last, lowerBound, toArray } from '../../../engine/kernel/vector';
 import { nameIn, type Process, type Reached, type World } from '../../../engine/kernel/world';
 import { actClaims } from '../../shared/act-claims';
 import { unusual } from '../../shared/key-sentences';
+import { provedIf, statedAs } from '../../shared/proved';
 import { ringOf } from '../../shared/ring';
 import { about, alarm, claim, ifDies, news } from '../../shared/story';
 import { type Milestone, orderService, type Shop } from '../model/state';
@@ -127,6 +128,23 @@ const chapters: readonly Milestone[] = [
 ];
 const keys: readonly Milestone[] = ['compensated', 'empty', 'late', 'repeated', 'placed'];
 const surprises: readonly Milestone[] = ['refused', 'cancelling', 'rejected'];
+/** Their reasons say only what a service does or has. */
+const recorded: readonly Milestone[] = [
+  'begun',
+  'compensated',
+  'tried',
+  'released',
+  'refused',
+  'cancelling',
+  'empty',
+  'repeated',
+  'retried',
+  'cancelled',
+  'placed',
+  'delivered',
+  'seen',
+  'rejected',
+];
 /** A crash after these teaches something, and no crash point has it. */
 const risky: readonly Milestone[] = ['placedAlone', 'cancelling'];
 /** Their narration has the name of a call. The stage says what Do, Undo and Event ask for, and keeps the names of TCC. */
@@ -147,13 +165,13 @@ export function milestoneClaim(
 ): Claim {
   const values = { name: nameIn(past, process), pattern: past.setup.config.pattern, ...portrait.readable(facts, past) };
   const isIn = (list: readonly string[]): boolean => list.includes(milestone);
-  const why = `story.why.${milestone}`;
+  const why = provedIf(isIn(recorded), say(`story.why.${milestone}`, values));
   const isOverdrawn = milestone === 'applied' && Number(facts.free) < 0;
   const isReworded = isIn(namingCall) && values.pattern !== 'tcc';
-  return claim(milestone, say(`${isReworded ? 'story.call' : 'milestone'}.${milestone}`, values), news, {
+  const told = claim(milestone, say(`${isReworded ? 'story.call' : 'milestone'}.${milestone}`, values), news, {
     actor: process,
     about: about(process),
-    because: isIn(surprises) || isOverdrawn ? unusual(say(why, values), milestone) : say(why, values),
+    because: isIn(surprises) || isOverdrawn ? unusual(why, milestone) : why,
     chapter: chapterAt(past, step),
     next: remedy(past.head.world) ?? (isIn(risky) ? ifDies(past.head.world, process) : null),
     isKey: isIn(keys),
@@ -161,6 +179,8 @@ export function milestoneClaim(
     // Retries can go on forever, and only the first is news.
     ...(milestone !== 'retried' && { step }),
   });
+  // The amount can have been frozen on a disk that is gone.
+  return milestone === 'confirmed' ? statedAs('sagas.story.stated.confirmed', told) : told;
 }
 
 /** An alarm has the amounts of its step, so it ends when the service commits again. */

@@ -6,7 +6,7 @@ import { actorOf, arrivalIn, worldAt } from '../../../engine/kernel/run';
 import type { Step } from '../../../engine/kernel/trace';
 import { at, last, toArray } from '../../../engine/kernel/vector';
 import { nameIn, type World } from '../../../engine/kernel/world';
-import { about, claim, general, news } from '../story';
+import { about, claim, general, generalFact, news } from '../story';
 import { recentActs } from './recent-acts';
 
 /** Says that the last step has delivered a duplicate, and that the count of its receiver has not moved. */
@@ -28,7 +28,12 @@ export function copyClaims<P extends ProtocolTypes>(past: Past<P>, story: Story<
   return [
     claim<SharedClaimKind>('copy', general('story.copy', values), news, {
       actor: receiver,
-      because: general('story.copy.because', { ...values, have, need, hasCount: second === undefined && have < need }),
+      because: generalFact('story.copy.because', {
+        ...values,
+        have,
+        need,
+        hasCount: second === undefined && have < need,
+      }),
       step: step.index,
       about: about(arrival.from, receiver),
     }),

@@ -2,7 +2,7 @@ import type { ProcessId } from '../../../engine/kernel/ids';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
 import { nameIn, type World } from '../../../engine/kernel/world';
 import { unusual } from '../key-sentences';
-import { general } from '../story';
+import { general, generalFact } from '../story';
 import { type Wait, waitSentences } from './wait';
 
 // With leaders, the news is who leads. An outdated leader waits for nobody, because an answer would make it step down.
@@ -18,7 +18,7 @@ export function replacedWait<P extends ProtocolTypes>(
   const sentences = {
     says: general('story.replaced', values),
     because: unusual(general('story.replaced.because', values)),
-    reason: general('story.replaced.reason', values),
+    reason: generalFact('story.replaced.reason', values),
   };
   return { ...wait, sentences };
 }

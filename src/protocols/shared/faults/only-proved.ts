@@ -5,49 +5,28 @@ import type { KeySentence } from '../../../engine/contract/key-sentences';
 import type { Claim, Past, Story, StorySentence } from '../../../engine/contract/story';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
 
-/** What a protocol can still say then, by the ids of its texts. */
-export interface ProvedTexts {
-  /** These say what a process does or has, what the model has recorded, or what the state shows. Any other reason or key sentence is left out. */
-  readonly kept: readonly string[];
-  /** The headlines that predict or explain, each with a text that only states. With null, the claim is left out. */
-  readonly headlines?: Readonly<Record<string, string | null>>;
-}
+const ifProved = (sentence: StorySentence | null): StorySentence | null => (sentence?.isProved ? sentence : null);
 
-/** The ids with these endings, which have white space between them. */
-export const textIds = (prefix: string, endings: string): readonly string[] =>
-  endings
-    .trim()
-    .split(/\s+/)
-    .map((ending) => prefix + ending);
-
-export const sharedReasons = textIds(
-  'story.',
-  `act.start.because act.crash.because act.die.because act.pause.because act.resume.because act.wipe.because
-  act.partition.because act.cut.because act.heal.because act.byHand.because act.message act.request.paused
-  act.request.down inVain.act.forget.because restored.because resent.because waits.because waits.reason replaced.reason
-  copy.because`,
-);
-
-export function withOnlyProved<P extends ProtocolTypes>(story: Story<P>, texts: ProvedTexts): Story<P> {
-  const { headlines = {} } = texts;
-  const kept = new Set([...sharedReasons, ...texts.kept]);
-  const proved = (reason: StorySentence | null): StorySentence | null =>
-    reason !== null && kept.has(reason.id) ? reason : null;
-  const stated = <Kind extends string>(claim: Claim<Kind>): Claim<Kind> => ({
+function stated<Kind extends string>(claim: Claim<Kind>): Claim<Kind> {
+  const { statedId, ...says } = claim.says;
+  return {
     ...claim,
-    says: { ...claim.says, id: headlines[claim.says.id] ?? claim.says.id },
-    because: proved(claim.because),
+    says: statedId ? { ...says, id: statedId } : says,
+    because: ifProved(claim.because),
     terms: claim.terms.filter(({ isMomentary }) => !isMomentary),
     statesOnly: true,
-  });
+  };
+}
+
+export function withOnlyProved<P extends ProtocolTypes>(story: Story<P>): Story<P> {
   const withProvedReason = <T extends Pick<Claim, 'because'> | null>(past: Past<P>, told: T): T =>
-    told !== null && hasBrokenAssumption(past) ? { ...told, because: proved(told.because) } : told;
+    told !== null && hasBrokenAssumption(past) ? { ...told, because: ifProved(told.because) } : told;
   // Without its key sentence, a claim stays whole and covers no others.
   const provedLine =
     (line: NonNullable<KeySentence['says']>) =>
     (claim: Claim): StorySentence | null => {
       const says = line(claim);
-      return claim.statesOnly && says !== claim.says ? proved(says) : says;
+      return claim.statesOnly && says !== claim.says ? ifProved(says) : says;
     };
   const provedRow = (row: KeySentence = {}): KeySentence => ({
     ...row,
@@ -59,7 +38,7 @@ export function withOnlyProved<P extends ProtocolTypes>(story: Story<P>, texts: 
     ...story,
     claims(past) {
       const all = story.claims(past);
-      return hasBrokenAssumption(past) ? all.filter(({ says }) => headlines[says.id] !== null).map(stated) : all;
+      return hasBrokenAssumption(past) ? all.filter(({ says }) => says.statedId !== null).map(stated) : all;
     },
     waiting(past) {
       const wait = story.waiting?.(past) ?? null;

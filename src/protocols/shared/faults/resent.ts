@@ -7,7 +7,7 @@ import { actorOf, arrivalIn, worldAt } from '../../../engine/kernel/run';
 import type { Step } from '../../../engine/kernel/trace';
 import { at, last } from '../../../engine/kernel/vector';
 import { nameIn } from '../../../engine/kernel/world';
-import { about, claim, general, news } from '../story';
+import { about, claim, general, generalFact, news } from '../story';
 import { longestGap, recentActs } from './recent-acts';
 import { isInReach } from './wait';
 
@@ -40,7 +40,7 @@ export function resentClaims<P extends ProtocolTypes>(
     const says = isAnswer
       ? general('story.answers', { ...values, asker: nameIn(world, to) })
       : general('story.resent', values);
-    const because = isAnswer ? null : general('story.resent.because', {});
+    const because = isAnswer ? null : generalFact('story.resent.because', {});
     const more = { actor: from, because, step: step.index, about: about(from, to) };
     return [claim<SharedClaimKind>('resent', says, news, isAnswer ? more : { ...more, omitsReceivers: true })];
   }

@@ -4,7 +4,7 @@ import type { ProtocolTypes } from '../../../engine/kernel/protocol';
 import { at, last, slice } from '../../../engine/kernel/vector';
 import { hasCutLink, processOf } from '../../../engine/kernel/world';
 import { unusual } from '../key-sentences';
-import { about, general } from '../story';
+import { about, general, generalFact } from '../story';
 import { nameList } from './name-list';
 
 /** If several repairs at one instant have left nothing broken, the claim about the last one tells them all. */
@@ -21,7 +21,7 @@ export function withRestored<P extends ProtocolTypes>(past: Past<P>, claims: rea
   if (back.length === 0) return claims;
   const has = (type: string): boolean => repairs.some(({ act }) => act.type === type);
   const values = { ...nameList(world, 'who', back, 3), heals: has('heal') };
-  const usual = general('story.restored.because', { restarts: has('start') });
+  const usual = generalFact('story.restored.because', { restarts: has('start') });
   const restored: Claim = {
     ...own,
     kind: 'restored' satisfies SharedClaimKind,

@@ -4,7 +4,7 @@ import type { ProtocolTypes } from '../../../engine/kernel/protocol';
 import { nameIn, positionOf, processOf, type World } from '../../../engine/kernel/world';
 import { unusual } from '../key-sentences';
 import { majority } from '../quorum';
-import { about, claim, general, news } from '../story';
+import { about, claim, general, generalFact, news } from '../story';
 import { nameList } from './name-list';
 
 export interface Wait {
@@ -40,11 +40,11 @@ export function waitSentences<P extends ProtocolTypes>(world: World<P>, wait: Wa
       actor: who.length === 1 ? (who[0] ?? null) : null,
       because: because
         ? { ...because, values: { ...values, ...because.values } }
-        : (sentences?.because ?? general('story.waits.because', values)),
+        : (sentences?.because ?? generalFact('story.waits.because', values)),
       about: about(...who, ...awaited),
       next: causes.has('up') ? ifHeals : ifReturns(world, awaited),
     }),
-    reason: unusual(sentences?.reason ?? general('story.waits.reason', values)),
+    reason: unusual(sentences?.reason ?? generalFact('story.waits.reason', values)),
   };
 }
 

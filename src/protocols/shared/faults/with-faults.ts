@@ -6,7 +6,7 @@ import { isShipped } from '../../../engine/kernel/code';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
 import { hasCutLink, type World } from '../../../engine/kernel/world';
 import { copyClaims } from './copies';
-import { type ProvedTexts, withOnlyProved } from './only-proved';
+import { withOnlyProved } from './only-proved';
 import { resentClaims } from './resent';
 import { withRestored } from './restored';
 import { type Wait, waitSentences } from './wait';
@@ -16,7 +16,6 @@ export interface Faults<P extends ProtocolTypes> {
   /** Who is stuck. It can assume that all rules hold. */
   waitIn(world: World<P>): Wait | null;
   readonly timeouts: Timeouts<P>;
-  readonly proved: ProvedTexts;
   /** The kinds of claims that say who is stuck, but not for whom. */
   readonly explains?: readonly string[];
   /** The kinds of claims that stay as they are, because they say both or explain an error. Also the surprises that no wait replaces. */
@@ -32,7 +31,7 @@ export const withFaults = <P extends ProtocolTypes>(
   story: Story<P>,
   dialect: Pick<Dialect<P>, 'isSettled'>,
   faults: Faults<P>,
-): Story<P> => withOnlyProved(withSharedClaims(story, dialect, faults), faults.proved);
+): Story<P> => withOnlyProved(withSharedClaims(story, dialect, faults));
 
 /** Adds what every protocol tells in the same words: who waits for whom, several repairs at once, a repeated message, and a duplicate. */
 const withSharedClaims = <P extends ProtocolTypes>(

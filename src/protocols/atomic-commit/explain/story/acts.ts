@@ -10,18 +10,19 @@ import { nameIn, processOf } from '../../../../engine/kernel/world';
 import { actClaims } from '../../../shared/act-claims';
 import { toldLoss } from '../../../shared/forgotten';
 import { linksAtOnce, namesOf } from '../../../shared/links-at-once';
+import { proved } from '../../../shared/proved';
 import { about } from '../../../shared/story';
 import { type CommitMessage, type MessageType, transactionId } from '../../model/messages';
 import { participantOf, placeOf, stableOf } from '../../model/processes';
 import { decisionIn, hasRecord, openTransaction } from '../../model/records';
 import type { AtomicCommit } from '../../model/state';
 import { writeRequest } from '../dialect/request-words';
-import { claimOf, ifAllSaidYes, waitsForOthers, whatIf } from './claim';
+import { claimOf, factClaim, ifAllSaidYes, waitsForOthers, whatIf } from './claim';
 import { type CommitPast, type Course, courseOf, decisionsIn, hasVoted, rulesIn, sentSince } from './course';
 import { restartCause } from './decision-causes';
 import { had } from './forgotten';
 import type { Claim } from './kinds';
-import { namesFor, say } from './parts';
+import { fact, namesFor, say } from './parts';
 
 type Done = Intervention<AtomicCommit> & { readonly step: StepIndex };
 
@@ -59,8 +60,8 @@ function inOwnWords(then: CommitPast, done: Done, usual: readonly Claim[]): read
 
 function reasonFor(past: CommitPast, { act }: Done): Sentence | null {
   // A cut link loses datagrams. The usual reason is about streams, whose packets wait.
-  if (act.type === 'partition' || act.type === 'cut') return say('claim.cut.because');
-  if (act.type === 'heal') return say('claim.heal.because');
+  if (act.type === 'partition' || act.type === 'cut') return fact('claim.cut.because');
+  if (act.type === 'heal') return fact('claim.heal.because');
   if (act.type !== 'crash' && act.type !== 'die') return null;
   const log = processOf(past.head.world, act.process)?.disk.stable.log ?? [];
   const course = courseOf(past);
@@ -80,14 +81,20 @@ function actClaim(past: CommitPast, course: Course | null, { act, step }: Done):
       const links = linksAtOnce(past);
       if (packet?.parcel.type !== 'message' || links === null) return null;
       const values = { ...namesOf(past, links), what: nameOf(packet.parcel.message) };
-      return claimOf(act.type, null, values, { about: about(...links.from, ...links.to) });
+      return claimOf(act.type, null, values, {
+        about: about(...links.from, ...links.to),
+        isProved: act.type !== 'duplicate',
+      });
     }
     case 'crash':
     case 'die':
       if (act.process !== past.setup.config.coordinator || course === null) return null;
       return queueIsLost(past, course) ?? coordinatorDies(past, course);
-    case 'start':
-      return returns(past, course, act.process, step);
+    case 'start': {
+      // What it finds can become the reason of another claim.
+      const back = returns(past, course, act.process, step);
+      return back && { ...back, says: proved(back.says) };
+    }
     default:
       return null;
   }
@@ -114,9 +121,9 @@ function requestClaim(past: CommitPast, course: Course | null, step: number): Cl
   const values = { name: nameIn(past, request.target) };
   const { outcome } = request;
   const more = { about: about(request.target) };
-  if (outcome?.type === 'lost') return claimOf('nobodyThere', request.target, values, more);
+  if (outcome?.type === 'lost') return factClaim('nobodyThere', request.target, values, more);
   if (outcome?.type === 'answered' && outcome.result.error !== null)
-    return claimOf('rejected', request.target, values, more);
+    return factClaim('rejected', request.target, values, more);
   const { type } = request.request;
   if (type === 'read' || course?.tx === request.id + 1) return null;
   if ((type === 'fail' || type === 'refuse') && hasPromised(past, request.target, type))
@@ -126,7 +133,7 @@ function requestClaim(past: CommitPast, course: Course | null, step: number): Cl
   const isFirst = course === null && (type === 'fail' || type === 'refuse');
   const canBegin = processOf(past.head.world, past.setup.config.coordinator)?.status === 'up';
   const next = isFirst && canBegin ? whatIf('transfer', { name }, `${name} transfer 10`) : null;
-  return claimOf(
+  return factClaim(
     type === 'transfer' ? 'queued' : type,
     type === 'transfer' || type === 'begin' ? null : request.target,
     values,
@@ -141,7 +148,7 @@ function queueIsLost(past: CommitPast, { tx }: Course): Claim | null {
   ).length;
   const { coordinator } = past.setup.config;
   const values = { name: nameIn(past, coordinator), count };
-  return count === 0 ? null : claimOf('dies.queued', coordinator, values, { about: about(coordinator) });
+  return count === 0 ? null : factClaim('dies.queued', coordinator, values, { about: about(coordinator) });
 }
 
 /** Whom the coordinator had told what, before it died. */
@@ -167,7 +174,12 @@ function coordinatorDies(past: CommitPast, course: Course): Claim | null {
     .filter((id) => id !== coordinator && !to.includes(id) && !known.has(id));
   if (isDecided && rest.length === 0) return null;
   if (to.length === participants.length)
-    return claimOf('dies.undecided', coordinator, { name }, { ...more, why: 'dies.undecided.sent', surprise: 'sent' });
+    return factClaim(
+      'dies.undecided',
+      coordinator,
+      { name },
+      { ...more, why: 'dies.undecided.sent', surprise: 'sent' },
+    );
   const values = {
     ...{ name, decision: isCommit ? 'commit' : 'abort' },
     ...{ ...namesFor(past, 'to', to), ...namesFor(past, 'rest', rest) },
@@ -176,13 +188,13 @@ function coordinatorDies(past: CommitPast, course: Course): Claim | null {
   if (first === undefined)
     return isDecided
       ? claimOf('dies.decided', coordinator, { ...values, ...witnessesOf(past, course) }, more)
-      : claimOf('dies.undecided', coordinator, values, {
+      : factClaim('dies.undecided', coordinator, values, {
           ...more,
           why: `dies.undecided.${hasGotVote(past, course) ? lost : 'early'}`,
         });
   if (rest.length === 0) return null;
   const why = isDecided ? 'dies.telling.because' : ifAllSaidYes(past, `dies.telling.${variant}`);
-  return claimOf('dies.telling', coordinator, values, { ...more, why });
+  return claimOf('dies.telling', coordinator, values, { ...more, why, isProved: isDecided });
 }
 
 /** Whether a vote has reached the coordinator. */
@@ -213,17 +225,23 @@ function returns(past: CommitPast, course: Course | null, id: ProcessId, step: n
     const isWrong = [...decisionsIn(course)].some(([other, decision]) => other !== id && decision === 'commit');
     const why = `returns.forgot.${variant === 'presumed-commit' ? 'commit' : isWrong ? 'wrong' : 'because'}`;
     const cause = restartCause(id, variant === 'presumed-commit' ? 'commit' : 'abort');
-    return isUnknown ? claimOf('returns.forgot', id, values, { ...more, why, cause }) : null;
+    const isProved = variant === 'presumed-commit';
+    return isUnknown ? claimOf('returns.forgot', id, values, { ...more, why, cause, isProved }) : null;
   }
   if (rulesIn(at(past.steps, step)).has('recovers-in-doubt')) {
     const found = hasRecord(log, openTransaction(log), 'precommit') ? 'returns.precommitted' : 'returns.inDoubt';
     const usual = found === 'returns.precommitted' ? ifAllSaidYes(past, `${found}.because`) : `${found}.because`;
     const why = waitsForOthers(past) ? usual : 'returns.unasked';
-    if (variant !== 'book') return claimOf(found, id, values, { ...more, why });
-    return claimOf('returns.executed', id, values, { ...more, why: `returns.${recovery}` });
+    const isProved = found === 'returns.inDoubt' && waitsForOthers(past);
+    if (variant !== 'book') return claimOf(found, id, values, { ...more, why, isProved });
+    return claimOf('returns.executed', id, values, {
+      ...more,
+      why: `returns.${recovery}`,
+      isProved: recovery === 'ask',
+    });
   }
   const isKnown = log.some(({ tx, type }) => tx === course.tx && (type === 'commit' || type === 'abort'));
-  if (isKnown) return claimOf('returns.known', id, values, more);
+  if (isKnown) return factClaim('returns.known', id, values, more);
   // Only an erased disk forgets a promise.
   const hasPromised =
     variant !== 'book' &&
@@ -231,6 +249,6 @@ function returns(past: CommitPast, course: Course | null, id: ProcessId, step: n
       (each) => each.process === id && each.milestone === 'voted' && each.facts.vote === 'YES' && hasVoted(past, each),
     );
   return hasPromised
-    ? claimOf('returns.forgot', id, values, { ...more, why: 'returns.free.because' })
-    : claimOf('returns.free', id, values, more);
+    ? factClaim('returns.forgot', id, values, { ...more, why: 'returns.free.because' })
+    : factClaim('returns.free', id, values, more);
 }

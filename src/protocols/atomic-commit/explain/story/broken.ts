@@ -9,10 +9,10 @@ import { about, alarm, claim, news } from '../../../shared/story';
 import { transactionId } from '../../model/messages';
 import { sumOf } from '../../model/processes';
 import { decisionIn } from '../../model/records';
-import { claimOf, whatIf } from './claim';
+import { claimOf, factClaim, whatIf } from './claim';
 import { type CommitPast, type Course, choiceBefore, courseOf, decisionsIn, rulesIn } from './course';
 import type { Claim } from './kinds';
-import { namesFor, say } from './parts';
+import { fact, namesFor, say } from './parts';
 import { timeoutCause } from './timeouts';
 
 /** The most important one first. */
@@ -64,7 +64,7 @@ export function lastingDamage(past: CommitPast, course: Course): Sentence | null
   if (commits.length === 0 || aborts.length === 0) return null;
   const sum = broken.find(({ invariant }) => invariant === 'sum-of-accounts');
   const missing = sum === undefined ? 0 : Number(sum.facts.before) - sumOf(past.head.world);
-  return say('claim.broken.remains', {
+  return fact('claim.broken.remains', {
     ...{ ...namesFor(past, 'commit', commits), ...namesFor(past, 'abort', aborts) },
     ...{ money: missing > 0 ? 'missing' : missing < 0 ? 'extra' : 'same', amount: Math.abs(missing) },
   });
@@ -104,7 +104,7 @@ function disagreement(past: CommitPast, course: Course): Claim {
     (each) => each.milestone === 'aborted' && rulesIn(choiceBefore(past, each)).has('none-precommitted'),
   );
   if (why === 'broken.skeen' && backup !== undefined)
-    return claimOf(
+    return factClaim(
       'disagree',
       null,
       { ...values, name: nameIn(past, backup.process) },
@@ -127,20 +127,20 @@ function disagreement(past: CommitPast, course: Course): Claim {
     });
   const failed = causes.filter(({ rules }) => rules.has('execution-failed')).map(({ id }) => id);
   if (failed.length > 0)
-    return claimOf(
+    return factClaim(
       'disagree',
       null,
       { ...values, ...namesFor(past, 'who', failed) },
       { ...more, why: 'broken.failed' },
     );
   const isObeyed = causes.length > 0 && causes.every(({ sender }) => sender === coordinator);
-  if (hasForgotten && isObeyed) return claimOf('disagree', null, withCoordinator, { ...more, why: 'broken.obeyed' });
+  if (hasForgotten && isObeyed) return factClaim('disagree', null, withCoordinator, { ...more, why: 'broken.obeyed' });
   const isPartly =
     informed.length > 0 && causes.length > 0 && causes.every(({ rules }) => rules.has('ready-times-out'));
   const { world } = past.head;
   const better = hasCutLink(world) ? whatIf('skeen', {}, 'open main-skeen') : null;
   if (!isPartly) return claimOf('disagree', null, values, { ...more, why, next: better });
-  return claimOf('disagree', null, values, { ...more, why: 'broken.partly' });
+  return factClaim('disagree', null, values, { ...more, why: 'broken.partly' });
 }
 
 /** Whether the user has fired a timer although a message or the coordinator would have come first. */

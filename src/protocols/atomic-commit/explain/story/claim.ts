@@ -4,6 +4,7 @@ import type { Facts, RuleId } from '../../../../engine/kernel/protocol';
 import type { Sentence } from '../../../../engine/kernel/sentence';
 import { isRunning, nameIn, processOf } from '../../../../engine/kernel/world';
 import { unusual } from '../../../shared/key-sentences';
+import { provedIf } from '../../../shared/proved';
 import { claim, news } from '../../../shared/story';
 import type { CommitPast } from './course';
 import type { Claim, ClaimKind } from './kinds';
@@ -13,6 +14,8 @@ interface Reason {
   readonly why?: string | null;
   /** Names a reason that playing must not leave out. The key sentences choose their line by this name. */
   readonly surprise?: string | null;
+  /** Whether the reason stays true after a broken assumption. */
+  readonly isProved?: boolean;
 }
 
 /** A claim and its reason, which has the same values. */
@@ -22,11 +25,15 @@ export function claimOf(
   values: Facts,
   more: Partial<Claim> & Reason = {},
 ): Claim {
-  const { why = `${kind}.because`, surprise = null, ...rest } = more;
-  const reason = why === null ? null : say(`claim.${why}`, values);
+  const { why = `${kind}.because`, surprise = null, isProved = false, ...rest } = more;
+  const reason = why === null ? null : provedIf(isProved, say(`claim.${why}`, values));
   const because = reason && surprise !== null ? unusual(reason, surprise) : reason;
   return { ...claim(kind, say(`claim.${kind}`, values), news, { actor, because }), ...rest };
 }
+
+/** A claim whose reason is proved, whichever it is. */
+export const factClaim: typeof claimOf = (kind, actor, values, more) =>
+  claimOf(kind, actor, values, { ...more, isProved: true });
 
 /** A reason that only this rule makes true. If the user has turned it off, the page says that instead. */
 export const restingOn = (rule: RuleId, { setup }: CommitPast, why: string): string =>
@@ -34,6 +41,8 @@ export const restingOn = (rule: RuleId, { setup }: CommitPast, why: string): str
 
 /** A reason that says that everybody has said Yes. Without the rule, a majority is enough. */
 export const ifAllSaidYes = (past: CommitPast, why: string): string => restingOn('commit-needs-all-yes', past, why);
+
+export const needsAllYes = ({ setup }: CommitPast): boolean => !setup.rulesOff.includes('commit-needs-all-yes');
 
 export const whatIf = (id: string, values: Facts, ...commands: readonly string[]): WhatIf => ({
   asks: say(`ask.${id}`, values),

@@ -14,10 +14,8 @@ import {
 } from '../../model/processes';
 import type { AtomicCommit } from '../../model/state';
 import { timeouts } from './awaited';
-import { proved } from './proved';
 
 export const faults: Faults<AtomicCommit> = {
-  proved,
   waitIn: (world) => commonWait(world.processes.flatMap((each) => outcomeWait(world, each) ?? [])) ?? ackWait(world),
   timeouts,
   keeps: ['blocked', 'blocked.vain', 'awaitsLast', 'readWaits'],

@@ -4,7 +4,7 @@ import { type Forgotten, forgottenIn } from '../../../shared/forgotten';
 import type { LogRecord, RecordType } from '../../model/records';
 import type { AtomicCommit } from '../../model/state';
 import type { CommitPast } from './course';
-import { say } from './parts';
+import { fact } from './parts';
 
 // What the story says after the act `forget`.
 
@@ -16,7 +16,7 @@ const recordsOf = ({ before, after }: Lost): readonly LogRecord[] =>
 
 /** What the disk had before the act. */
 export const had = (lost: Lost): Sentence =>
-  say('claim.had.record', { count: lost.count, record: recordsOf(lost)[0]?.type ?? 'redo' });
+  fact('claim.had.record', { count: lost.count, record: recordsOf(lost)[0]?.type ?? 'redo' });
 
 /** The newest loss of a record of this transaction, with the oldest such record that it took. */
 export function lostRecord(

@@ -18,7 +18,7 @@ export function lateDecision(past: CommitPast, course: Course): News | null {
   );
   if (reached === undefined) return null;
   const { process, milestone, facts, step } = reached;
-  const { from, balance, reason, source } = factsOf(past, reached);
+  const { from, balance, reason, source, isProved = false } = factsOf(past, reached);
   const values = {
     name: nameIn(past, process),
     from: from === null ? '' : nameIn(past, from),
@@ -26,8 +26,8 @@ export function lateDecision(past: CommitPast, course: Course): News | null {
     tx: Number(facts.tx),
     balance,
   };
-  const why = source === 'presumption' ? reason : 'late.because';
-  return { claim: claimOf('late', process, values, { why, about: about(process) }), step };
+  const why = source === 'presumption' ? { why: reason, isProved } : { isProved: true };
+  return { claim: claimOf('late', process, values, { ...why, about: about(process) }), step };
 }
 
 /** A queued transfer can begin before the last decision has arrived. That alone is no news. */

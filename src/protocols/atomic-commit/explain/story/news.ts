@@ -5,7 +5,7 @@ import { nameIn, processOf } from '../../../../engine/kernel/world';
 import { about } from '../../../shared/story';
 import { participantOf } from '../../model/processes';
 import { isTwoPhase } from '../../model/variants';
-import { chapter, claimOf, ifAllSaidYes, ifCrashes, restingOn, termsOf } from './claim';
+import { chapter, claimOf, factClaim, ifAllSaidYes, ifCrashes, needsAllYes, restingOn, termsOf } from './claim';
 import { type CommitPast, type Course, choiceBefore, decisionsIn, hasVoted, type Milestone, rulesIn } from './course';
 import { answersCause, restartCause } from './decision-causes';
 import type { Claim } from './kinds';
@@ -64,7 +64,7 @@ function transfer(past: CommitPast, { tx }: Course): Claim | null {
     ...namesFor(past, 'to', others),
   };
   const next = ifCrashes(past, participants.at(-1) ?? request.payer);
-  return claimOf('transfer', request.payer, values, {
+  return factClaim('transfer', request.payer, values, {
     chapter: chapter('votes', { phases: isTwoPhase(past.setup.config) ? 2 : 3 }),
     about: about(coordinator, ...participants),
     next,
@@ -83,7 +83,7 @@ function vote(past: CommitPast, reached: Milestone, before: readonly Milestone[]
     const reason = rulesIn(at(past.steps, step)).get('vote-no')?.reason;
     return same.length > 0
       ? null
-      : claimOf('no', process, names, {
+      : factClaim('no', process, names, {
           ...more,
           why: `no.${reason}`,
           surprise: String(reason),
@@ -99,12 +99,13 @@ function vote(past: CommitPast, reached: Milestone, before: readonly Milestone[]
       ...more,
       about: about(coordinator, ...participants),
       why,
+      isProved: isBook,
     });
   }
   if (same.length > 0) return null;
   const why = rulesOff.includes('prepared-before-yes') ? 'yes.unforced' : 'yes.because';
   return isBook
-    ? claimOf('yes.book', process, names, more)
+    ? factClaim('yes.book', process, names, more)
     : claimOf('yes', process, names, {
         ...more,
         why,
@@ -120,6 +121,7 @@ function precommit(past: CommitPast, reached: Milestone, before: readonly Milest
   if (process === coordinator) {
     const more = {
       why: variant === 'book' ? 'precommits.book' : ifAllSaidYes(past, 'precommits.skeen'),
+      isProved: variant === 'book' || needsAllYes(past),
       about: about(coordinator, ...participants),
       cause: answersCause(past, reached, 'VOTE'),
     };
@@ -134,6 +136,7 @@ function precommit(past: CommitPast, reached: Milestone, before: readonly Milest
   const terms = [wordTerm(say('term.undoRedo'))];
   return claimOf(isBook ? 'precommitted.book' : 'precommitted.skeen', process, names, {
     why,
+    isProved: isBook && !decidesByTimer,
     about: about(process, coordinator),
     terms,
   });
@@ -148,9 +151,10 @@ function takeover(past: CommitPast, { process, step }: Milestone): Claim | null 
   if (told.length > 0)
     return claimOf('spreads', process, values, {
       why: ifAllSaidYes(past, 'precommits.skeen'),
+      isProved: needsAllYes(past),
       about: about(process, ...told),
     });
-  return claimOf('takesOver', process, values, {
+  return factClaim('takesOver', process, values, {
     chapter: chapter('takesOver', values),
     about: about(process),
     cause: timeoutCause(at(past.steps, step)),
@@ -172,7 +176,7 @@ function asks(
     all: cooperation && participants.length > 1 ? 'yes' : 'no',
   };
   const peers = values.all === 'yes' ? participants.filter((id) => id !== process) : [];
-  return claimOf('asks', process, values, {
+  return factClaim('asks', process, values, {
     about: about(process, coordinator, ...peers),
     why: isTwoPhase(past.setup.config) ? 'asks.because' : null,
     cause: isTwoPhase(past.setup.config) ? undefined : timeoutCause(at(past.steps, step)),
@@ -186,7 +190,7 @@ function forgets(past: CommitPast, { process, step, facts }: Milestone): Claim |
     !rulesIn(at(past.steps, step)).has('forgets')
   )
     return null;
-  return claimOf(
+  return factClaim(
     'forgets',
     process,
     { name: nameIn(past, process), decision: String(facts.decision) },
@@ -234,13 +238,13 @@ function decided(past: CommitPast, reached: Milestone, before: readonly Mileston
   // A participant that has said No is silent too, but it has not crashed.
   if (kind === 'withoutSome' && rulesOff.includes('commit-needs-all-yes'))
     return claimOf(kind, coordinator, values, { ...more, why: null });
-  if (isBack || kind === 'withoutSome') return claimOf(kind, coordinator, values, more);
+  if (isBack || kind === 'withoutSome') return claimOf(kind, coordinator, values, { ...more, isProved: isBack });
   if (reached.facts.decision === 'abort') {
     // Everybody had said Yes before PreCommit, so this No is the answer to PreCommit.
     const isLate = kind === 'no' && before.some(({ milestone }) => milestone === 'preCommitted');
     const surprise = isLate ? 'late' : kind;
     const isKey = kind === 'silent' || kind === 'unconfirmed';
-    return claimOf('abort', coordinator, values, {
+    return factClaim('abort', coordinator, values, {
       ...more,
       isKey,
       why: rulesOff.includes('commit-needs-all-yes') ? null : `abort.${surprise}`,

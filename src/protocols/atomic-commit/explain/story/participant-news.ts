@@ -4,6 +4,7 @@ import type { Step } from '../../../../engine/kernel/trace';
 import { at } from '../../../../engine/kernel/vector';
 import { isRunning, nameIn, processOf } from '../../../../engine/kernel/world';
 import { unusual } from '../../../shared/key-sentences';
+import { provedIf, statedAs } from '../../../shared/proved';
 import { about } from '../../../shared/story';
 import { transactionId } from '../../model/messages';
 import { type CommitProcess, isInDoubt, stableOf } from '../../model/processes';
@@ -16,6 +17,16 @@ import { newerTransaction, shownState } from './newest';
 import { namesFor, say } from './parts';
 import { timeoutCause } from './timeouts';
 import { underWay } from './under-way';
+
+/** Their usual reason stays true after a broken assumption. */
+const withProvedReason: readonly ClaimKind[] = [
+  'told.commit',
+  'told.abort',
+  'peer',
+  'timer.commit',
+  'timer.abort',
+  'leads.abort',
+];
 
 /** A participant commits or aborts. Of several that do so for the same reason, only the first is news, and the last. */
 export function decisionNews(
@@ -32,7 +43,7 @@ export function decisionNews(
   const finished = finish(past, { ...course, milestones: [...before, reached] });
   const isTold = ['peer', 'alone', 'timer', 'leads'].includes(kind);
   if (kind === 'refused' || isKnown) return finished;
-  const { from, balance, reason, source } = factsOf(past, reached);
+  const { from, balance, reason, source, isProved = false } = factsOf(past, reached);
   const isPresumed = source === 'presumption';
   if (finished !== null && !isTold && !isPresumed) return finished;
   const decision = reached.milestone === 'committed' ? 'commit' : 'abort';
@@ -46,14 +57,21 @@ export function decisionNews(
   const cause = kind === 'timer' ? timeoutCause(choiceBefore(past, reached)) : undefined;
   // The last one to decide also says how, if no coordinator has told it from its records.
   if (finished !== null)
-    return { ...finished, cause, because: unusual(say(`claim.${isPresumed ? reason : id}`, values)) };
-  return claimOf(id, reached.process, values, {
+    return {
+      ...finished,
+      cause,
+      because: unusual(provedIf(isPresumed && isProved, say(`claim.${isPresumed ? reason : id}`, values))),
+    };
+  const told = claimOf(id, reached.process, values, {
     about: about(reached.process, ...(from === null ? [] : [from])),
     why: reason ?? (kind === 'leads' && decision === 'commit' ? ifAllSaidYes(past, `${id}.because`) : `${id}.because`),
+    isProved: reason === null ? withProvedReason.includes(id) : isProved,
     surprise: source ?? reason,
     cause,
     ...(source && { source }),
   });
+  if (kind === 'helps') return statedAs('atomic-commit.story.stated.noYes', told);
+  return kind === 'unasked' || kind === 'untouched' ? statedAs('atomic-commit.story.stated.aborts', told) : told;
 }
 type Kind =
   | ('told' | 'untouched' | 'answered' | 'peer' | 'timer' | 'guess' | 'leads' | 'last' | 'alone' | 'failed')
@@ -90,6 +108,8 @@ interface Circumstances extends Pick<Claim, 'source'> {
   readonly from: ProcessId | null;
   readonly balance: number;
   readonly reason: string | null;
+  /** Whether that reason stays true after a broken assumption. */
+  readonly isProved?: boolean;
 }
 
 export function factsOf(past: CommitPast, reached: Milestone): Circumstances {
@@ -109,13 +129,14 @@ export function factsOf(past: CommitPast, reached: Milestone): Circumstances {
       from,
       balance,
       reason: hasEnded(past, reached) ? 'answered.forgotten' : 'answered.presumed',
+      isProved: !hasEnded(past, reached),
       source: 'presumption',
     };
   if (isHasty) return { from, balance, reason: 'leads.hasty' };
   const rule = ['some-aborted', 'some-committed'].find((each) => rules.has(each));
   return rule === undefined
     ? { from, balance, reason: null }
-    : { from, balance, reason: `leads.${rule}`, source: 'earlierDecision' };
+    : { from, balance, reason: `leads.${rule}`, isProved: true, source: 'earlierDecision' };
 }
 
 /** After `end`, the coordinator no longer looks at its decision. */
@@ -199,6 +220,7 @@ export function finish(past: CommitPast, course: Course): Claim | null {
   return claimOf(`all.${decision}`, decided.length === 1 ? (decided[0] ?? null) : null, values, {
     ...{ chapter: isDone ? chapter('done') : null, about: about(...decided) },
     why: isSure ? `all.${why}` : null,
+    isProved: why === 'absentFree',
     surprise: open.length === 0 ? null : why,
     next: isReady ? next : null,
   });

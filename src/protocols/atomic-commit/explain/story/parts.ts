@@ -1,11 +1,15 @@
-import type { Token } from '../../../../engine/contract/story';
+import type { StorySentence, Token } from '../../../../engine/contract/story';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import type { Facts } from '../../../../engine/kernel/protocol';
 import type { Sentence } from '../../../../engine/kernel/sentence';
 import { nameIn } from '../../../../engine/kernel/world';
+import { proved } from '../../../shared/proved';
 
 /** A text of the story. */
 export const say = (id: string, values: Facts = {}): Sentence => ({ id: `atomic-commit.story.${id}`, values });
+
+/** A text that stays true after a broken assumption. */
+export const fact = (id: string, values: Facts = {}): StorySentence => proved(say(id, values));
 
 /**
  * The values for a list of names. English joins two names with "and" and counts more than two, so each text also gets the

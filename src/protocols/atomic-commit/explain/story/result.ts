@@ -6,6 +6,7 @@ import type { Sentence } from '../../../../engine/kernel/sentence';
 import { toArray } from '../../../../engine/kernel/vector';
 import { isRunning, nameIn, processOf } from '../../../../engine/kernel/world';
 import { sentTo } from '../../../shared/crash-points/progress';
+import { provedIf } from '../../../shared/proved';
 import { transactionId } from '../../model/messages';
 import { isInDoubt, sumOf } from '../../model/processes';
 import { decisionIn, hasRecord } from '../../model/records';
@@ -15,7 +16,7 @@ import { type CommitPast, type Course, choiceBefore, courseOf, decisionsIn, type
 import { newsOf } from './news';
 import { outcome } from './outcome';
 import { factsOf, finish } from './participant-news';
-import { say } from './parts';
+import { fact, say } from './parts';
 import { underWay } from './under-way';
 
 /** How the newest transfer has ended. Null while a participant that runs is left without a decision. */
@@ -54,18 +55,18 @@ function recovery(past: CommitPast, course: Course): Sentence | null {
     const name = nameIn(past, act.process);
     const found = processOf(worldAt(past, step - 1), act.process)?.disk.stable.log ?? [];
     const saved = decisionIn(found, tx);
-    if (saved !== null) return saved === 'commit' ? [say('result.foundCommit', { name })] : [];
+    if (saved !== null) return saved === 'commit' ? [fact('result.foundCommit', { name })] : [];
     // It can have been asked only after its restart.
     const hasVotedSince = course.milestones.some(
       (each) => each.milestone === 'voted' && each.process === act.process && each.step > step,
     );
-    if (!hasRecord(found, tx, 'redo')) return hasVotedSince ? [] : [say('result.foundNoYes', { name })];
+    if (!hasRecord(found, tx, 'redo')) return hasVotedSince ? [] : [fact('result.foundNoYes', { name })];
     const steps = toArray(past.steps, step).filter((each) => actorOf(each) === act.process);
     const asked = sentTo<AtomicCommit>({ steps }, 'DECISION-REQUEST');
     const [first] = asked;
     return first === undefined
       ? []
-      : [say('result.foundYes', { name, asked: asked.length, peer: nameIn(past, first) })];
+      : [fact('result.foundYes', { name, asked: asked.length, peer: nameIn(past, first) })];
   });
   // Of several restarts, the coordinator's is the one that ends the doubt.
   return restarts.length === 1 ? (sentences[0] ?? null) : null;
@@ -80,7 +81,7 @@ function timers(past: CommitPast, { milestones }: Course): Sentence | null {
     decisions.length === participants.length && decisions.every((each) => rulesIn(choiceBefore(past, each)).has(rule));
   if (!isByTimers) return null;
   if (wouldBlockTwoPhase(past, milestones)) return say('result.unblocked');
-  return say('result.timers', { hasPreCommit: rule === 'timeout-commits' });
+  return fact('result.timers', { hasPreCommit: rule === 'timeout-commits' });
 }
 
 /** Whether the coordinator has died in phase 1, before any participant timed out, and is still dead. */
@@ -95,10 +96,10 @@ function wouldBlockTwoPhase(past: CommitPast, milestones: readonly Milestone[]):
 /** A coordinator without a record of the transfer answers with the outcome that its variant presumes. */
 function presumption(past: CommitPast, { milestones }: Course): Sentence | null {
   for (const reached of milestones.filter(isDecision)) {
-    const { source, reason, from } = factsOf(past, reached);
+    const { source, reason, from, isProved = false } = factsOf(past, reached);
     const decision = reached.milestone === 'committed' ? 'commit' : 'abort';
     if (source === 'presumption' && from !== null)
-      return say(`claim.${reason}`, { from: nameIn(past, from), decision });
+      return provedIf(isProved, say(`claim.${reason}`, { from: nameIn(past, from), decision }));
   }
   return null;
 }
@@ -115,7 +116,7 @@ function whyDecided(past: CommitPast, course: Course): Sentence | null {
   if (kind !== undefined) return kind === 'commit' || kind === 'withoutSome' ? null : says;
   const backup = milestones.findLast(({ milestone }) => milestone === 'backupElected');
   const coordinator = nameIn(past, past.setup.config.coordinator);
-  return backup ? say('result.backup', { name: nameIn(past, backup.process), coordinator }) : null;
+  return backup ? fact('result.backup', { name: nameIn(past, backup.process), coordinator }) : null;
 }
 
 /** Who disagrees about the newest transfer, or else what has become of the sum of all accounts. */
@@ -128,7 +129,7 @@ export function harm(past: CommitPast): Result | null {
   if (damage === null)
     return isWrong ? { says: say('claim.broken.sum-of-accounts', { before, now }), because: null } : null;
   const because = isWrong
-    ? say('result.money', { amount: Math.abs(Number(before) - now), isMissing: now < Number(before) })
+    ? fact('result.money', { amount: Math.abs(Number(before) - now), isMissing: now < Number(before) })
     : null;
   return { says: { ...damage, values: { ...damage.values, money: 'same' } }, because };
 }

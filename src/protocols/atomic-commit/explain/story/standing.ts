@@ -21,7 +21,7 @@ import { decisionIn, hasRecord } from '../../model/records';
 import type { AtomicCommit, CommitConfig } from '../../model/state';
 import { awaitedBy, lastSeenBy } from '../../model/total-failure';
 import { isTwoPhase } from '../../model/variants';
-import { chapter, claimOf, termsOf, whatIf } from './claim';
+import { chapter, claimOf, factClaim, termsOf, whatIf } from './claim';
 import type { CommitPast } from './course';
 import type { Claim } from './kinds';
 import { namesFor, say } from './parts';
@@ -83,7 +83,7 @@ export function blockedClaims(past: CommitPast): readonly Claim[] {
       : canReach(world, first, coordinator)
         ? 'doubt'
         : 'cut';
-  const { why: reason, those } = whyBlocked(past, first);
+  const { why: reason, those, isProved = false } = whyBlocked(past, first);
   const decision = those.map((id) => outcomeAt(world, id, first)).find((each) => each !== null) ?? null;
   const values = {
     decision,
@@ -98,6 +98,7 @@ export function blockedClaims(past: CommitPast): readonly Claim[] {
   return [
     claimOf(haveAsked ? 'blocked.vain' : 'blocked', haveAsked ? null : coordinator, values, {
       ...{ why: reason, chapter: chapter('blocked'), about: about(...ids, coordinator), isKey: true },
+      isProved,
       goal: 'blocked',
       next: isPuzzling ? why : repair === null ? null : whatIf(`repairs.${cause}`, { coordinator: name }, repair),
     }),
@@ -141,14 +142,20 @@ function whyBlocked({ head: { world }, setup }: CommitPast, from: ProcessId) {
   const inReach = knowing.filter((id) => canReach(world, from, id));
   const told = inReach.filter((id) => wasTold(world, id));
   if (!areAsked && variant !== 'book' && inReach.length > 0)
-    return told.length > 0 ? { why: 'blocked.told', those: told } : { why: 'blocked.unasked', those: inReach };
+    return told.length > 0
+      ? { why: 'blocked.told', those: told, isProved: true }
+      : { why: 'blocked.unasked', those: inReach, isProved: true };
   // The page says only one sentence about a crash that blocks others, so its reason must name who crashed.
   const down = participants.filter((id) => !isRunning(processOf(world, id)));
   const lost = areAsked ? down.filter((id) => outcomeAt(world, id, from) === 'abort') : [];
   if (lost.length > 0 && down.every((id) => outcomeAt(world, id, from) !== 'commit'))
     return { why: 'blocked.lost', those: lost };
   if (down.length > 0) return { why: variant === 'skeen' ? 'blocked.absent' : 'blocked.either', those: down };
-  return { why: `blocked.${variant === 'skeen' ? 'cooperation' : variant === 'book' ? 'book' : 'because'}`, those: [] };
+  return {
+    why: `blocked.${variant === 'skeen' ? 'cooperation' : variant === 'book' ? 'book' : 'because'}`,
+    those: [],
+    isProved: true,
+  };
 }
 
 /**
@@ -235,11 +242,11 @@ export function readerClaims(past: CommitPast, from: number): readonly Claim[] {
   const more = { about: about(target) };
   if (outcome === null) {
     const isWaiting = isRunning(processOf(world, target));
-    return isWaiting ? [claimOf('readWaits', null, values, more)] : [];
+    return isWaiting ? [factClaim('readWaits', null, values, more)] : [];
   }
-  if (outcome.type === 'lost') return [claimOf('readLost', target, values, more)];
+  if (outcome.type === 'lost') return [factClaim('readLost', target, values, more)];
   const answer = { ...values, balance: outcome.result.value ?? '' };
-  return [claimOf(outcome.at > at ? 'readDone' : 'readAtOnce', null, answer, more)];
+  return [outcome.at > at ? claimOf('readDone', null, answer, more) : factClaim('readAtOnce', null, answer, more)];
 }
 
 export const idleClaim = (past: CommitPast): Claim => {

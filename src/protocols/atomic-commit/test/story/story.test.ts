@@ -17,7 +17,6 @@ import { withOnlyProved } from '../../../shared/faults/only-proved';
 import { overlongLines, playFrom } from '../../../shared/test/scripted-play';
 import { impossibleIn } from '../../../shared/test/what-if';
 import { commitPerformanceOf } from '../../explain/run-fixture';
-import { proved } from '../../explain/story/proved';
 import { story } from '../../explain/story/story';
 import type { AtomicCommit } from '../../model/state';
 import type { CommitTrace } from '../properties/chaos';
@@ -71,7 +70,7 @@ describe('the story of a transaction', () => {
     const begin = ['---', protocol, '---', 'run settled', 'C transfer 10 from P1'];
     const { trace } = commitPerformanceOf([...begin, ...commands].join('\n'));
     const past = [...pastsOf(trace)];
-    return toArray(tell(trace, withOnlyProved(story, proved)).scenes).flatMap(({ claim, step }) => {
+    return toArray(tell(trace, withOnlyProved(story)).scenes).flatMap(({ claim, step }) => {
       expect(falseClaims(past[step + 1] ?? trace, [claim], protocol)).toEqual([]);
       return [claim.says, claim.because].flatMap((each) => (each === null ? [] : [textOf(each)]));
     });

@@ -4,6 +4,7 @@ import type { Facts } from '../../../../engine/kernel/protocol';
 import { at, last, slice } from '../../../../engine/kernel/vector';
 import { hasCutLink, isRunning, nameIn, processOf } from '../../../../engine/kernel/world';
 import { unusual } from '../../../shared/key-sentences';
+import { provedIf, statedAs } from '../../../shared/proved';
 import { about, claim, news } from '../../../shared/story';
 import { sendersTo } from '../../../shared/upcoming';
 import { isTwoPhase } from '../../model/commit/participant';
@@ -11,7 +12,7 @@ import type { Value } from '../../model/commit/state';
 import { doMeet, needed } from '../../model/quorums';
 import { inVain } from '../in-vain';
 import type { Claim } from '../story/kinds';
-import { brokenClaims, claimOf, delaysOf, latestClaim, type Milestone, say } from '../story/parts';
+import { brokenClaims, claimOf, delaysOf, fact, factClaim, latestClaim, type Milestone, say } from '../story/parts';
 import { whyAgain } from '../story/why-again';
 import { foundVotes } from './found-votes';
 import { acceptorsLeft, type CommitPast, isInDoubt, isTrying, outcomeIn, stableOf } from './group';
@@ -63,7 +64,7 @@ function tell(past: CommitPast, reached: Milestone): Claim | null {
     case 'requested':
       return past.setup.config.participants.length === 1 || isRepeated()
         ? null
-        : claimOf('requested', process, { ...values, ...routeOf(past) }, { chapter: say('chapter.votes') });
+        : factClaim('requested', process, { ...values, ...routeOf(past) }, { chapter: say('chapter.votes') });
     case 'voted': {
       if (facts.value === 'aborted') return claimOf('saidNo', process, values);
       // The outcome can come before the disk has the vote.
@@ -95,8 +96,8 @@ function tell(past: CommitPast, reached: Milestone): Claim | null {
       const kind = isTwoPhase(past.setup) ? 'twoPhase' : hope;
       const asks = { ...values, to, kind };
       const more =
-        kind === 'tooFew' || kind === 'twoPhase' ? { because: unusual(say('because.asksToFinish', asks)) } : {};
-      return claimOf('asksToFinish', process, asks, more);
+        kind === 'tooFew' || kind === 'twoPhase' ? { because: unusual(fact('because.asksToFinish', asks)) } : {};
+      return factClaim('asksToFinish', process, asks, more);
     }
     case 'prepared':
       return takesOver(past, reached, values);
@@ -107,7 +108,7 @@ function tell(past: CommitPast, reached: Milestone): Claim | null {
       return isRepeated() &&
         !earlier(past, reached, (each) => each.milestone === 'prepared' && each.process === process)
         ? null
-        : claimOf(`decided.${decisionIn(facts)}`, process, values, {
+        : (decisionIn(facts) === 'abort' ? factClaim : claimOf)(`decided.${decisionIn(facts)}`, process, values, {
             ...ifCorrect(past),
             chapter: say('chapter.outcome'),
           });
@@ -128,12 +129,13 @@ function fixed(past: CommitPast, process: ProcessId): Claim {
   const size = { need: needed(quorums, acceptors, 'accept'), of: acceptors.length, quorums: quorums.type };
   const values = { ...size, ...listOf(past, aborted) };
   const isDespiteNo = decision === 'commit' && chosen.some((vote) => vote !== 'prepared');
-  return claimOf(`fixed.${decisionIn({ decision })}`, process, values, {
+  const told = claimOf(`fixed.${decisionIn({ decision })}`, process, values, {
     actor: null,
     about: about(...by),
     ...(!doMeet(quorums, acceptors) && { because: say('because.smallQuorum') }),
     ...(isDespiteNo && { because: say('because.ruleOff', { rule: 'needs-all-prepared' }) }),
   });
+  return statedAs(decision === 'commit' ? 'paxos.story.stated.allYes' : 'paxos.story.stated.oneNo', told);
 }
 
 /** A new leader, or the coordinator after a time-out or a restart. */
@@ -143,8 +145,8 @@ function takesOver(past: CommitPast, reached: Milestone, values: Facts): Claim |
   if (!isTrying(processOf(past.head.world, process))) return null;
   const terms = [wordTerm(say('term.ballot'))];
   if (earlier(past, reached, (each) => each.milestone === 'prepared' && each.process === process))
-    return claimOf('triesAgain', process, { ...values, kind: whyAgain(past, reached) }, { terms });
-  const because = say('because.takesOver', values);
+    return factClaim('triesAgain', process, { ...values, kind: whyAgain(past, reached) }, { terms });
+  const because = fact('because.takesOver', values);
   if (process !== past.setup.config.leaders[0])
     return claimOf('takesOver', process, values, { because, terms, chapter: say('chapter.takesOver', values) });
   const occurrence = at(past.steps, step)?.occurrence;
@@ -176,7 +178,7 @@ function hears(past: CommitPast, reached: Milestone, values: Facts): Claim | nul
   // Its No is a claim of its own.
   const member = processOf(past.head.world, process);
   if (isKnown || member === undefined || stableOf(member).vote === 'aborted') return null;
-  const because = say('because.hears');
+  const because = fact('because.hears');
   return claimOf(`decided.${decisionIn(facts)}`, process, values, { because, chapter: say('chapter.outcome') });
 }
 
@@ -193,10 +195,11 @@ function saved(past: CommitPast, { process, facts, step }: Milestone, values: Fa
     const more = { actor: null, about: about(...participants), ...(because === null ? {} : { because }) };
     return claimOf(`all.${decisionIn(facts)}`, process, { count: participants.length }, more);
   }
-  if (facts.decision === 'commit') return claimOf('commits', process, { ...values, balance });
+  if (facts.decision === 'commit') return factClaim('commits', process, { ...values, balance });
   // Its No is a claim of its own.
   if (vote === 'aborted') return null;
-  return claimOf(vote === null ? 'abortsUnasked' : 'undoes', process, { ...values, balance });
+  if (vote !== null) return factClaim('undoes', process, { ...values, balance });
+  return statedAs('paxos.story.stated.aborts', claimOf('abortsUnasked', process, { ...values, balance }));
 }
 
 function tellAct(past: CommitPast, act: Claim): Claim {
@@ -211,12 +214,12 @@ function tellRequest(past: CommitPast, act: Claim, process: ProcessId): Claim {
   if (request === undefined || member?.status !== 'up' || member.kind !== 'participant') return act;
   const outcome = request.outcome?.type === 'answered' ? request.outcome.result : null;
   const values = { name: nameIn(past, process), balance: stableOf(member).balance };
-  if (request.request.type === 'read') return claimOf(outcome === null ? 'readWaits' : 'reads', process, values);
-  if (outcome?.error === 'TOOLATE') return claimOf('tooLateNow', process, values);
-  if (outcome?.error === 'NOTPAYER') return claimOf('cannotBegin', process, values);
-  if (request.request.type === 'refuse') return claimOf('willRefuse', process, values);
+  if (request.request.type === 'read') return factClaim(outcome === null ? 'readWaits' : 'reads', process, values);
+  if (outcome?.error === 'TOOLATE') return factClaim('tooLateNow', process, values);
+  if (outcome?.error === 'NOTPAYER') return factClaim('cannotBegin', process, values);
+  if (request.request.type === 'refuse') return factClaim('willRefuse', process, values);
   const { amount } = request.request;
-  if (outcome?.error === 'FUNDS') return claimOf('tooPoor', process, { ...values, amount });
+  if (outcome?.error === 'FUNDS') return factClaim('tooPoor', process, { ...values, amount });
   const count = past.setup.config.participants.length - 1;
   return claimOf('transfer', process, { ...values, amount, count }, { chapter: say('chapter.transfer') });
 }
@@ -234,7 +237,7 @@ function tellDeath(past: CommitPast, act: Claim, process: ProcessId): Claim {
   // During a cut, the number of acceptors does not say whether they can finish.
   if (canFinish && hasCutLink(world)) return act;
   const kind = !canFinish ? 'tooFewLeft' : process === leaders[0] ? 'canFinish' : 'enoughLeft';
-  const because = say(`because.${kind}`, left);
+  const because = provedIf(!canFinish, say(`because.${kind}`, left));
   return { ...act, because: kind === 'enoughLeft' ? because : unusual(because) };
 }
 

@@ -7,6 +7,7 @@ import type { Sentence } from '../../../../engine/kernel/sentence';
 import { at, last, slice } from '../../../../engine/kernel/vector';
 import { isRunning, nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { unusual } from '../../../shared/key-sentences';
+import { statedAs } from '../../../shared/proved';
 import { about, ifDies } from '../../../shared/story';
 import type { FastPaxos } from '../../model/fast/state';
 import { writeRequest } from '../dialect/request-words';
@@ -17,6 +18,8 @@ import type { Claim } from '../story/kinds';
 import {
   brokenClaims,
   claimOf,
+  fact,
+  factClaim,
   firstToLearn,
   forgottenPromise,
   heardTorn,
@@ -71,7 +74,7 @@ function tell(past: FastPast, reached: Milestone): Claim | null {
   const values = { ...facts, name: nameIn(past, process) };
   switch (milestone) {
     case 'opened':
-      return claimOf('opened', process, values, {
+      return factClaim('opened', process, values, {
         chapter: say('chapter.fast'),
         terms: [wordTerm(say('term.ballot'))],
       });
@@ -128,11 +131,11 @@ function prepares(past: FastPast, reached: Milestone, values: Facts): Claim {
   const occurrence = at(past.steps, step)?.occurrence;
   const isTimeout = occurrence?.type === 'event' && occurrence.event.kind === 'timer';
   const because = happenedIn(past, reached, 'collided')
-    ? say('because.startsOver')
+    ? fact('because.startsOver')
     : isClassic({ facts }) && quorums.classic < quorums.fast
-      ? say('because.needsFewer', sizes)
+      ? fact('because.needsFewer', sizes)
       : isTimeout
-        ? say('because.unheard')
+        ? fact('because.unheard')
         : null;
   return isClassic({ facts })
     ? claimOf('classic', process, values, { because, chapter: say('chapter.classic') })
@@ -157,7 +160,12 @@ function proposes(past: FastPast, reached: Milestone, values: Facts): Claim | nu
   const because = isOwn
     ? say('because.ignoresHeard', { ...values, heard: heardIn(known) })
     : ((kind === 'proposes' ? tornIn(past, values) : heardTorn(past, values)) ??
-      say(`because.${kind}`, { ...values, have, votes: known, kind: wasClassic ? 'classic' : 'fast' }));
+      (kind === 'pickAny' ? say : fact)(`because.${kind}`, {
+        ...values,
+        have,
+        votes: known,
+        kind: wasClassic ? 'classic' : 'fast',
+      }));
   const cause = kind === 'possible' && !isOwn ? countedCause(process, known, String(facts.value)) : undefined;
   if (found?.type === 'because' && found.rule === 'votes-are-promises') {
     // The others do the same at about the same time.
@@ -184,7 +192,12 @@ function accepted(past: FastPast, reached: Milestone, values: Facts): Claim | nu
   const counted = { ...values, have: chosen.by.length, quorums: 'fast' };
   return wrongOrChosen(
     broken,
-    claimOf('chosen', reached.process, counted, { actor: null, about: about(...chosen.by), isKey: true }),
+    factClaim('chosen', reached.process, counted, {
+      says: fact('claim.chosen', counted),
+      actor: null,
+      about: about(...chosen.by),
+      isKey: true,
+    }),
   );
 }
 
@@ -214,7 +227,7 @@ function collision(past: FastPast, reached: Milestone): Claim | null {
   const before = votesUpTo(past, { ...reached, step: (step - 1) as typeof step });
   if (mostOf(votes) >= quorums.fast || mostOf(before) < quorums.fast) return null;
   const main = past.setup.config.main;
-  return claimOf(
+  const told = factClaim(
     'collision',
     process,
     { need: quorums.fast, count: acceptors.length, ballot: facts.ballot ?? 0 },
@@ -224,6 +237,7 @@ function collision(past: FastPast, reached: Milestone): Claim | null {
       next: main === null ? null : ifDies(past.head.world, main),
     },
   );
+  return statedAs('paxos.story.stated.collision', told);
 }
 
 /** What a request means here, and what the death of an acceptor changes. */
@@ -242,7 +256,7 @@ function tellAct(past: FastPast, act: Claim): Claim {
     // A client of the main proposer would have no detour in Paxos either.
     const isDirect = isRival || process === past.setup.config.main;
     const doesFirstWin = !past.setup.rulesOff.includes('one-vote-a-ballot');
-    const usual = !isDirect ? say('because.noDetour') : doesFirstWin ? say('because.firstWins') : null;
+    const usual = !isDirect ? fact('because.noDetour') : doesFirstWin ? say('because.firstWins') : null;
     const chosen = chosenIn(past)?.value;
     const because = chosen === undefined ? usual : unusual(say('because.offersLate', { chosen }));
     const next = another(past, request.value);
@@ -276,5 +290,5 @@ function fewer({ head: { world }, setup }: FastPast, act: Claim, id: ProcessId):
   const hasVoted = down.some(({ disk }) => disk.stable.accepted !== null);
   if (!acceptors.includes(id) || up >= fast || isOver || hasVoted) return act;
   const values = { classic, fast, up, count: acceptors.length };
-  return { ...act, because: unusual(say(up < classic ? 'because.tooFew' : 'because.onlyClassic', values)) };
+  return { ...act, because: unusual(fact(up < classic ? 'because.tooFew' : 'because.onlyClassic', values)) };
 }

@@ -5,7 +5,7 @@ import { at, last } from '../../../../engine/kernel/vector';
 import { nameIn } from '../../../../engine/kernel/world';
 import type { MultiPaxos } from '../../model/multi/state';
 import type { Claim } from '../story/kinds';
-import { claimOf } from '../story/parts';
+import { factClaim } from '../story/parts';
 
 /** The answer for each step, because the story asks again after every one. */
 const newest = new WeakMap<Step<MultiPaxos>, Claim | null>();
@@ -30,5 +30,5 @@ function learnedIn(past: Past<MultiPaxos>, step: Step<MultiPaxos>): Claim | unde
   if (!step.effects.some(({ type }) => type === 'persist')) return undefined;
   const slot = arrival.message.slot + arrival.message.commands.length - 1;
   const values = { name: nameIn(past, actor), leader: nameIn(past, arrival.from), slot };
-  return { ...claimOf('catchesUp', actor, values), step: step.index };
+  return { ...factClaim('catchesUp', actor, values), step: step.index };
 }

@@ -5,7 +5,7 @@ import { at, toArray } from '../../../../engine/kernel/vector';
 import { nameIn } from '../../../../engine/kernel/world';
 import type { MultiPaxos } from '../../model/multi/state';
 import type { ClaimKind } from '../story/kinds';
-import { type Milestone, say } from '../story/parts';
+import { fact, type Milestone, say } from '../story/parts';
 import { repairSince } from './first-disks';
 
 const replaces: readonly ClaimKind[] = ['leadsAll', 'givesUp', 'stepsDown', 'wantsToLead', 'slotChosen', 'slotKnown'];
@@ -41,8 +41,8 @@ function whyWon(past: Past<MultiPaxos>, election: readonly Milestone[], ballot: 
   );
   const name = nameIn(past, own.process);
   if (outbid !== undefined)
-    return say('won.ballot', { name, rival: nameIn(past, outbid.process), ballot: Number(outbid.facts.ballot) });
+    return fact('won.ballot', { name, rival: nameIn(past, outbid.process), ballot: Number(outbid.facts.ballot) });
   const cause = at(past.steps, own.step)?.occurrence;
   const hasTimedOut = cause?.type === 'event' && cause.event.kind === 'timer';
-  return hasTimedOut && attempts[0] === own ? say('won.first', { name }) : null;
+  return hasTimedOut && attempts[0] === own ? fact('won.first', { name }) : null;
 }

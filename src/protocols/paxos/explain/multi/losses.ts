@@ -6,7 +6,7 @@ import { nameIn } from '../../../../engine/kernel/world';
 import { unusual } from '../../../shared/key-sentences';
 import type { MultiPaxos } from '../../model/multi/state';
 import type { Claim } from '../story/kinds';
-import { claimOf, type Milestone, say } from '../story/parts';
+import { claimOf, fact, type Milestone } from '../story/parts';
 
 /** The end of a ballot is news if it has led, or if clients have waited for it. */
 export function stepsDown(past: Past<MultiPaxos>, reached: Milestone, values: Facts): Claim | null {
@@ -15,7 +15,7 @@ export function stepsDown(past: Past<MultiPaxos>, reached: Milestone, values: Fa
   const wasLeader = hasLed(past, reached);
   if (!wasLeader && count === 0) return null;
   const kind = wasLeader && past.setup.config.prepares === 'once' ? 'stepsDown' : 'givesUp';
-  const because = count > 0 ? unusual(say('because.sendsAway', { count })) : whyGivenUp(past, reached);
+  const because = count > 0 ? unusual(fact('because.sendsAway', { count })) : whyGivenUp(past, reached);
   return claimOf(kind, reached.process, values, { because });
 }
 
@@ -24,7 +24,7 @@ function whyGivenUp({ head: { world } }: Past<MultiPaxos>, { process, step }: Mi
   const count = [...slice(world.requests)].filter(
     (each) => each.target === process && each.step < step && (each.outcome?.step ?? Infinity) > step,
   ).length;
-  return count > 0 ? unusual(say('because.stillWaits', { count })) : say('because.givesUp');
+  return count > 0 ? unusual(fact('because.stillWaits', { count })) : fact('because.givesUp');
 }
 
 const hasLed = ({ milestones }: Past<MultiPaxos>, { process, facts }: Milestone): boolean =>

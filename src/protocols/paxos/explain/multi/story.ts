@@ -37,6 +37,8 @@ import {
   brokenClaims,
   brokenPromise,
   claimOf,
+  fact,
+  factClaim,
   ifAllRulesHold,
   keptPromise,
   laneOf,
@@ -292,12 +294,12 @@ function refused(past: MultiPast, act: Claim): Claim {
   const asked = done?.act.type === 'request' ? done.act.process : null;
   const leader = past.setup.config.prepares === 'once' ? leaderOf(world) : null;
   if (leader !== null && (done?.act.type === 'crash' || done?.act.type === 'die') && !reachesQuorum(world, leader))
-    return { ...act, because: unusual(say('because.leadsAlone', { name: nameIn(past, leader) })) };
+    return { ...act, because: unusual(fact('because.leadsAlone', { name: nameIn(past, leader) })) };
   if (asked === null) return act;
   const outcome = last(world.requests)?.outcome;
   if (outcome?.type !== 'answered' || outcome.result.error !== 'NOTLEADER')
     return reachedBy(world, asked).length > 0 && !reachesQuorum(world, asked)
-      ? { ...act, because: unusual(say('because.cutOff')) }
+      ? { ...act, because: unusual(fact('because.cutOff')) }
       : act;
   const { value } = outcome.result;
   return {
@@ -307,8 +309,8 @@ function refused(past: MultiPast, act: Claim): Claim {
     says: say('claim.notLeader', { name: nameIn(past, asked) }),
     because:
       value === null
-        ? say('because.noLeader')
-        : say('because.notLeader', { leader: nameIn(past, processId(Number(value))) }),
+        ? fact('because.noLeader')
+        : fact('because.notLeader', { leader: nameIn(past, processId(Number(value))) }),
   };
 }
 
@@ -328,21 +330,21 @@ function tell(past: MultiPast, reached: Milestone): Claim | null {
   }
   const dies = ifDies(past.head.world, process);
   if (milestone === 'chosen')
-    return claimOf('slotKnown', process, values, {
+    return factClaim('slotKnown', process, values, {
       next: dies,
       ...(differs && { because: differs, isKey: true }),
       ...(facts.value === nothing && { says: say('claim.noOpKnown', values) }),
       ...(!doMeet(quorums, acceptors) && { because: say('because.smallQuorum') }),
     });
   // Without this claim, the page would repeat an older one.
-  if (context.lead === null) return claimOf('givesUp', process, values);
+  if (context.lead === null) return factClaim('givesUp', process, values);
   const again = milestone === 'prepared' ? ruleIn(past, reached, 'prepares-again') : null;
   if (again !== null) {
     const own = [0, 1, 2].map((round) => proposers.indexOf(process) + 1 + round * proposers.length).join(', ');
     return claimOf('preparesFor', process, { ...values, ...again, own }, { chapter: say('chapter.value', again) });
   }
   if (milestone === 'prepared')
-    return claimOf(
+    return factClaim(
       'wantsToLead',
       process,
       values,
@@ -353,13 +355,13 @@ function tell(past: MultiPast, reached: Milestone): Claim | null {
   const gap = ruleIn(past, reached, 'fills-gaps');
   const begins = prepares === 'once' ? { chapter: say('chapter.leads', values) } : {};
   if (found !== null && found.value !== nothing)
-    return claimOf(
+    return factClaim(
       'finishes',
       process,
       { ...values, ...found },
       { ...begins, ...(gap && { because: say('because.gap', gap) }), cause: slotCause(past, context, found) },
     );
-  return claimOf(prepares === 'once' ? 'leadsAll' : 'leadsOnce', process, values, { ...begins, next: dies });
+  return factClaim(prepares === 'once' ? 'leadsAll' : 'leadsOnce', process, values, { ...begins, next: dies });
 }
 
 /** The facts of a rule that fired in the step of a milestone. */

@@ -1,4 +1,5 @@
-import { type Era, eraColours, isToken, type Place, type Story } from '../../../../engine/contract/story';
+import { eraColours } from '../../../../engine/contract/era-colours';
+import { type Era, isToken, type Place, type Story } from '../../../../engine/contract/story';
 import type { ProtocolTypes } from '../../../../engine/kernel/protocol';
 import type { World } from '../../../../engine/kernel/world';
 import { laneLabel } from '../../../shared/lane-label';

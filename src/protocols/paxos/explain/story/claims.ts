@@ -25,6 +25,8 @@ import {
   brokenClaims,
   brokenPromise,
   claimOf,
+  fact,
+  factClaim,
   firstToLearn,
   forgottenPromise,
   heardTorn,
@@ -117,7 +119,7 @@ function refusalBy(past: PaxosPast, acceptor: ProcessId, step: number, facts: Fa
       processOf(worldAt(past, then), acceptor)?.disk.stable.promised === facts.promised,
   );
   const values = { ...facts, name: nameIn(past, acceptor) };
-  return claimOf(
+  return factClaim(
     'refuses',
     acceptor,
     values,
@@ -149,7 +151,7 @@ function tellAct(past: PaxosPast, act: Claim): Claim {
     const { process, request } = done.act;
     const values = { name: nameIn(past, process), value: request.value, main: nameIn(past, main) };
     const isReady = phaseOf(processOf(past.head.world, main), 'proposer') === 'leading';
-    const because = say(isReady ? 'because.isReady' : 'because.asksMain', values);
+    const because = isReady ? fact('because.isReady', values) : say('because.asksMain', values);
     return claimOf('asksMain', process, values, { because, chapter: say('chapter.proposer', values) });
   }
   return chosenIn(past) === null &&
@@ -169,9 +171,9 @@ export function answeredAtOnce<P extends Paxos | FastPaxos>(past: Past<P>): Clai
   if (error !== null) return null;
   // Only with all rules does a new ballot have the chosen value.
   const remedy = isShipped(past.setup) ? { because: say('because.missedValue') } : {};
-  if (learned === null) return claimOf('knowsNothing', target, { name }, remedy);
+  if (learned === null) return factClaim('knowsNothing', target, { name }, remedy);
   return request?.type === 'propose' && request.value !== learned
-    ? claimOf('tooLate', target, { name, learned, value: request.value })
+    ? factClaim('tooLate', target, { name, learned, value: request.value })
     : claimOf('answers', target, { name, learned });
 }
 
@@ -212,12 +214,13 @@ function tell(past: PaxosPast, reached: Milestone): Claim | null {
       const broken =
         lapse ?? brokenPromise(past, reached) ?? forgottenPromise(past, reached) ?? goesBack(past, reached);
       if (chosen?.step !== step) return broken;
-      const told = claimOf(
-        'chosen',
-        process,
-        { ...values, have: chosen.by.length, quorums: past.setup.config.quorums.type },
-        { actor: null, about: [...about(...chosen.by), ...acceptsOf(past, chosen)], isKey: true },
-      );
+      const counted = { ...values, have: chosen.by.length, quorums: past.setup.config.quorums.type };
+      const told = factClaim('chosen', process, counted, {
+        says: fact('claim.chosen', counted),
+        actor: null,
+        about: [...about(...chosen.by), ...acceptsOf(past, chosen)],
+        isKey: true,
+      });
       return wrongOrChosen(broken, told);
     }
     case 'learned': {
@@ -258,15 +261,15 @@ function prepares(past: PaxosPast, reached: Milestone, values: Facts): Claim {
   if (have > 0 && later.because === undefined) {
     const count = { ...values, have, need: needed(quorums, acceptors, 'promise'), of: acceptors.length };
     const says = { ...say('claim.counts', count), listId: 'paxos.list.claim.counts' };
-    return claimOf('counts', process, count, {
+    return factClaim('counts', process, count, {
       says,
-      ...(isGrid && { because: unusual(say('because.line', { phase: 'promise' })) }),
+      ...(isGrid && { because: unusual(fact('because.line', { phase: 'promise' })) }),
     });
   }
   // The usual reason says what these two rules demand.
   const isEmpty = ['keeps-promise', 'reports-accepted'].some((rule) => past.setup.rulesOff.includes(rule));
   const more = { chapter: say('chapter.proposer', values), terms, ...later };
-  return claimOf('prepares', process, values, isEmpty ? { ...more, because: null } : more);
+  return factClaim('prepares', process, values, isEmpty ? { ...more, because: null } : more);
 }
 
 /** A proposer that learns the value while it backs off still begins its next ballot. */
@@ -277,8 +280,8 @@ export function triesAgain(past: PaxosPast, reached: Milestone, values: Facts): 
     (each) => each.milestone === 'prepared' && each.process === reached.process && each.step < reached.step,
   );
   const ignored = kind === 'silent' && before ? whyBallotWasIgnored(past.setup, Number(before.facts.ballot)) : null;
-  const because = learned === null ? ignored : unusual(say('because.knowsAlready', { learned }));
-  return claimOf('triesAgain', reached.process, { ...values, kind }, because ? { because } : {});
+  const because = learned === null ? ignored : unusual(fact('because.knowsAlready', { learned }));
+  return factClaim('triesAgain', reached.process, { ...values, kind }, because ? { because } : {});
 }
 
 /** A reported value binds the proposer, even if it is its own. */
@@ -295,14 +298,14 @@ function proposes(past: PaxosPast, reached: Milestone, values: Facts): Claim {
     const isKey = [...slice(past.milestones)].some(
       (each) => each.milestone === 'accepted' && each.facts.value !== facts.value,
     );
-    return claimOf('proposes', process, values, { ...more, isKey, ...(because && { because }) });
+    return factClaim('proposes', process, values, { ...more, isKey, ...(because && { because }) });
   }
   if (past.setup.rulesOff.includes(rule))
     return claimOf('proposes', process, values, { ...more, because: say('because.ruleOff', { rule }) });
   const torn = heardTorn(past, values);
   if (torn !== null) return claimOf('proposes', process, values, { ...more, because: torn });
   const differ = promises.some(({ accepted }) => accepted !== null && accepted.value !== heard.value);
-  const because = say(differ ? 'because.highestBallot' : 'because.mustPropose', {
+  const because = fact(differ ? 'because.highestBallot' : 'because.mustPropose', {
     ...values,
     from: nameIn(past, heard.from),
   });

@@ -9,7 +9,7 @@ import { isEnough } from '../../model/is-enough';
 import { quorumsIn } from '../../model/quorums';
 import type { Paxos } from '../../model/state';
 import { type Choice, contextOf, votesIn } from '../group';
-import { type Milestone, say } from './parts';
+import { fact, type Milestone, say } from './parts';
 
 export const beforeRun = beforeRunWith<Paxos>({
   // A vote in ballot 0 needs no promise.
@@ -82,7 +82,7 @@ export function whyChosenOverFirstVotes(past: Past<Paxos>, chosen: Choice, wante
   );
   if (lost === null || (isFast && !isFree)) return null;
   const rival = { ...values, other: lost.value, acceptor: nameIn(past, lost.process) };
-  if (!isFree && own !== null && own.ballot > lost.ballot) return say('result.higher', rival);
+  if (!isFree && own !== null && own.ballot > lost.ballot) return fact('result.higher', rival);
   // Otherwise a newer proposal of the run can have beaten it.
   return isFree || (own !== null && own.ballot === newestReported(past, proposed))
     ? say('result.unreported', { ...rival, isFree })

@@ -5,7 +5,7 @@ import { type Forgotten, forgottenIn } from '../../../shared/forgotten';
 import { unusual } from '../../../shared/key-sentences';
 import type { Paxos } from '../../model/state';
 import type { Claim, ClaimKind } from './kinds';
-import { claimOf, type Milestone, say } from './parts';
+import { claimOf, fact, type Milestone } from './parts';
 
 // What the story says after the act `forget`.
 
@@ -13,8 +13,8 @@ type Lost = Forgotten<Paxos>;
 
 /** What the disk had before the act. */
 export function had({ what, before: { promised, used, accepted } }: Lost): Sentence {
-  if (what === 'accepted') return say('because.had.accepted', { ...accepted });
-  return what === 'promise' ? say('because.had.promise', { promised }) : say('because.had.ballot', { used });
+  if (what === 'accepted') return fact('because.had.accepted', { ...accepted });
+  return what === 'promise' ? fact('because.had.promise', { promised }) : fact('because.had.ballot', { used });
 }
 
 /** The loss without which a process would not have reached this milestone, or would have reported a value with it. */
@@ -47,9 +47,9 @@ export function toldLapse(past: Past<Paxos>, reached: Milestone): Claim | null {
   const values = { name, ballot: Number(reached.facts.ballot), promised: before.promised };
   const because =
     lapse.kind === 'reportsNothing'
-      ? say('because.reportsNothing', { ...before.accepted })
+      ? fact('because.reportsNothing', { ...before.accepted })
       : lapse.kind === 'reusesBallot'
-        ? say('because.reusesBallot')
+        ? fact('because.reusesBallot')
         : had(lapse.lost);
   return claimOf(lapse.kind, reached.process, values, { because: unusual(because), isKey: true });
 }

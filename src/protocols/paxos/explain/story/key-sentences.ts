@@ -3,6 +3,7 @@ import type { Claim, StorySentence } from '../../../../engine/contract/story';
 import { nameIn, type Setup } from '../../../../engine/kernel/world';
 import { bothLeaders, haveSameOldLeader, isPlainWait } from '../../../shared/faults/wait-lines';
 import { sharedKeySentences, twoLines } from '../../../shared/key-sentences';
+import { proved } from '../../../shared/proved';
 import type { Paxos } from '../../model/state';
 import type { ClaimKind } from './kinds';
 import { say } from './parts';
@@ -10,10 +11,11 @@ import { say } from './parts';
 type Table = KeySentences<ClaimKind | 'restored' | 'waiting'>;
 
 const line = ({ kind, says }: Claim): StorySentence => say(`key.${kind}`, says.values);
+const factLine = (claim: Claim): StorySentence => proved(line(claim));
 
 const everyVariant: Table = {
   ...sharedKeySentences,
-  triesAgain: { says: (claim) => (claim.says.values.kind === undefined ? null : line(claim)) },
+  triesAgain: { says: (claim) => (claim.says.values.kind === undefined ? null : factLine(claim)) },
   // Proposers without a quorum try forever. One sentence stands for all their ballots.
   inVain: {
     covers: ['inVain', 'waiting'],
@@ -26,8 +28,8 @@ const everyVariant: Table = {
 const oneValue: Table = {
   ...everyVariant,
   opening: {},
-  refuses: { says: line },
-  chosen: { says: line, covers: ['learned'] },
+  refuses: { says: factLine },
+  chosen: { says: factLine, covers: ['learned'] },
   learned: { covers: ['learned'] },
 };
 
@@ -48,7 +50,7 @@ export function basicKeySentences(setup: Setup<Paxos>): Table {
     // A main proposer also proposes the values of others.
     proposes: main === null && !ahead ? { opening: twoLines(say, 'opening.proposes') } : {},
     chosen: { ...oneValue.chosen, ...(quorums.type === 'majority' && { opening: twoLines(say, 'opening.chosen') }) },
-    mustPropose: { says: line },
+    mustPropose: { says: factLine },
     backsOff: {},
   };
 }
@@ -69,14 +71,14 @@ export const multiKeySentences: Table = {
     saysUnusual: bothLeaders,
   },
   slotChosen: {
-    says: line,
+    says: factLine,
     covers: ['slotKnown'],
     isRelated: (own, later) => own.says.values.slot === later.says.values.slot,
   },
   slotKnown: {},
   catchesUp: {},
   givesUp: {},
-  stepsDown: { says: line },
+  stepsDown: { says: factLine },
 };
 
 const aborts: readonly ClaimKind[] = ['undoes', 'abortsUnasked'];
@@ -84,9 +86,9 @@ const aborts: readonly ClaimKind[] = ['undoes', 'abortsUnasked'];
 export const commitKeySentences: Table = {
   ...everyVariant,
   waitFor: { says: line },
-  transfer: { says: line, covers: ['saidYes'] },
-  requested: { says: line, covers: ['saidYes', 'fixed.commit'] },
-  saidYes: { says: line, covers: ['saidYes'] },
+  transfer: { says: factLine, covers: ['saidYes'] },
+  requested: { says: factLine, covers: ['saidYes', 'fixed.commit'] },
+  saidYes: { says: factLine, covers: ['saidYes'] },
   saidNo: { covers: ['saidYes', 'fixed.abort'] },
   asksToFinish: {},
   stopsWaiting: {},

@@ -1,6 +1,6 @@
 import type { Finding } from '../../../../engine/contract/describe';
 import { isFirstStart } from '../../../../engine/contract/is-first-start';
-import type { Era, Past, Place, Tally, Token } from '../../../../engine/contract/story';
+import type { Era, Past, Place, StorySentence, Tally, Token } from '../../../../engine/contract/story';
 import type { ProcessId, StepIndex } from '../../../../engine/kernel/ids';
 import type { Facts, ProtocolTypes } from '../../../../engine/kernel/protocol';
 import { actorOf, arrivalIn, newlyBroken, rewind, worldAt } from '../../../../engine/kernel/run';
@@ -10,6 +10,7 @@ import { isRunning, nameIn, processOf, type Reached, type World } from '../../..
 import { actClaims } from '../../../shared/act-claims';
 import { unusual } from '../../../shared/key-sentences';
 import { laneLabel } from '../../../shared/lane-label';
+import { proved } from '../../../shared/proved';
 import { about, alarm, claim, news } from '../../../shared/story';
 import { sendersTo } from '../../../shared/upcoming';
 import { textOf } from '../../model/ballots';
@@ -24,6 +25,9 @@ import type { Claim, ClaimKind } from './kinds';
 export type Milestone = Reached & { readonly step: StepIndex };
 
 export const say = (id: string, values: Facts = {}): Sentence => ({ id: `paxos.story.${id}`, values });
+
+/** A text that stays true after a broken assumption. */
+export const fact = (id: string, values: Facts = {}): StorySentence => proved(say(id, values));
 
 /** A sentence as a part of an answer. */
 export const findingOf = (sentence: Sentence, holds: boolean | null = null): Finding => ({
@@ -61,6 +65,10 @@ export const claimOf = (kind: ClaimKind, actor: ProcessId, values: Facts, more: 
   ...more,
 });
 
+/** The same, if the reason of that name is proved. */
+export const factClaim: typeof claimOf = (kind, actor, values, more) =>
+  claimOf(kind, actor, values, { because: fact(`because.${kind}`, values), ...more });
+
 /** That later ballots keep a value is certain only with all rules. */
 export function ifAllRulesHold<P extends ProtocolTypes>({ setup }: Past<P>, reason: Sentence): Sentence {
   const [rule] = setup.rulesOff;
@@ -92,7 +100,7 @@ export function delaysOf<P extends ProtocolTypes>(past: Past<P>, step: StepIndex
   const journey = journeyOf(past, step);
   if (journey === null) return null;
   const path = journey.map((id) => nameIn(past, id)).join(' → ');
-  return say('because.delays', { count: journey.length - 1, path: path.length > longestPath ? 'long' : path });
+  return fact('because.delays', { count: journey.length - 1, path: path.length > longestPath ? 'long' : path });
 }
 
 /** Who was the first to know the value, or the first learner, and after how many message delays. Null for all others. */
@@ -155,7 +163,7 @@ function replacedVote<P extends ProtocolTypes>(
       facts.value === value &&
       Number(votes.findLast((each) => each.process === process)?.facts.ballot) > Number(ballot),
   );
-  return replaced && say('because.stillCounts', { name: nameIn(past, replaced.process), value });
+  return replaced && fact('because.stillCounts', { name: nameIn(past, replaced.process), value });
 }
 
 /** An acceptor has accepted a ballot that was too old when it arrived. Only a rule that is off allows it. */
@@ -246,7 +254,7 @@ export function latestClaim<P extends ProtocolTypes>(
     return tellAct({ ...act, because: null });
   const isAboutLinks = ['partition', 'cut', 'heal'].includes(type);
   return isAboutLinks
-    ? { ...act, because: say(`because.${type === 'heal' ? 'heal' : 'cut'}`, act.says.values) }
+    ? { ...act, because: fact(`because.${type === 'heal' ? 'heal' : 'cut'}`, act.says.values) }
     : { ...tellAct(withLostClients(past, act)), ...refusalOf(past, done.step) };
 }
 
@@ -258,7 +266,7 @@ export const lostCount = <P extends ProtocolTypes>({ head }: Past<P>, act: Claim
 
 function withLostClients<P extends ProtocolTypes>(past: Past<P>, act: Claim): Claim {
   const count = lostCount(past, act);
-  return count === 0 ? act : { ...act, because: unusual(say('because.lostClient', { count }), 'lostClient') };
+  return count === 0 ? act : { ...act, because: unusual(fact('because.lostClient', { count }), 'lostClient') };
 }
 
 const refusals = ['NOTAPROPOSER', 'NOTALEARNER', 'NOTAPARTICIPANT'];
@@ -274,7 +282,7 @@ function refusalOf<P extends ProtocolTypes>(past: Past<P>, step: StepIndex): Par
     kind: 'cannotTake',
     actor: target,
     says: say('claim.cannotTake', values),
-    because: say('because.cannotTake', values),
+    because: fact('because.cannotTake', values),
   };
 }
 
@@ -300,7 +308,7 @@ export function tallyOf<P extends ProtocolTypes>(
     missingOf(id, isRunning(processOf(world, id)) ? 'silent' : 'down', { name: nameIn(world, id) });
   const isGrid = quorums.type === 'grid';
   return {
-    ...{ slot: null, value: null, note: isGrid ? say('because.line', { phase }) : null, enough: false, ...more },
+    ...{ slot: null, value: null, note: isGrid ? fact('because.line', { phase }) : null, enough: false, ...more },
     quorums: (isGrid ? linesOf(quorums.columns, acceptors, phase) : [acceptors]).map((ids, i) => ({
       name: isGrid ? say('tally.line', { phase, index: i + 1 }) : null,
       need: isGrid ? ids.length : needed(quorums, acceptors, phase),

@@ -7,7 +7,7 @@ import type { Paxos } from '../../model/state';
 import { chosenIn } from '../group';
 import { whyChosenOverFirstVotes } from './first-disks';
 import type { ClaimKind } from './kinds';
-import { ifAllRulesHold, say } from './parts';
+import { fact, ifAllRulesHold, say } from './parts';
 
 /** They tell the client what is chosen, without a ballot. */
 const answers: readonly string[] = ['tooLate', 'answers'] satisfies ClaimKind[];
@@ -28,7 +28,7 @@ export function result(past: Past<Paxos>, lastClaim: Claim): Result | null {
   );
   // In a fast ballot, what the acceptors report comes with their votes.
   if (bound !== undefined && past.setup.config.quorums.type !== 'fast')
-    return { says, because: say('result.reported', { ...bound.facts, name: nameIn(past, bound.process) }) };
+    return { says, because: fact('result.reported', { ...bound.facts, name: nameIn(past, bound.process) }) };
   const typed =
     chosen.step < asked.step || !isShipped(past.setup)
       ? null

@@ -17,7 +17,7 @@ import { basicFields } from './fields';
 import { beforeRun, mayBeChosenBefore } from './first-disks';
 import { basicKeySentences } from './key-sentences';
 import { logs } from './logs';
-import { ballotToken, proposalToken, say, token } from './parts';
+import { ballotToken, fact, proposalToken, say, token } from './parts';
 import { canSucceed, place } from './place';
 import { proposeVerb } from './propose-verb';
 import { receipts } from './receipts';
@@ -94,7 +94,7 @@ export const plainStory: Story<Paxos> = {
     );
     const fresh = [...values, 'w'].find((each) => each !== learned && !proposed.includes(each)) ?? `${proposed.length}`;
     const rival = proposed.filter((each) => each !== learned).slice(0, 1);
-    const because = say('because.answersLearned', { name: nameIn(world, knowing.id), value: learned });
+    const because = fact('because.answersLearned', { name: nameIn(world, knowing.id), value: learned });
     return { crashing: [], to: knowing.id, request: `propose ${fresh}`, values: [learned, ...rival, fresh], because };
   },
   verb(member, world) {

@@ -7,7 +7,7 @@ import { chosenIn, contextOf } from '../group';
 import { hopelessPhase } from '../in-vain';
 import { mayBeChosenBefore } from './first-disks';
 import type { Claim } from './kinds';
-import { lostCount, say } from './parts';
+import { fact, lostCount, say } from './parts';
 
 /** Gives an act its reason, if it has killed a proposer too early, or has brought it a second value. */
 export function withUnserved(past: Past<Paxos>, told: Claim): Claim {
@@ -19,7 +19,7 @@ export function withUnserved(past: Past<Paxos>, told: Claim): Claim {
       ? told
       : {
           ...told,
-          because: told.because ?? unusual(say('because.keepsFirst', { name: nameIn(past, act.process), wanted })),
+          because: told.because ?? unusual(fact('because.keepsFirst', { name: nameIn(past, act.process), wanted })),
         };
   }
   const count = lostCount(past, told);

@@ -6,7 +6,7 @@ import type { Sentence } from '../../../../engine/kernel/sentence';
 import { nameIn, processOf } from '../../../../engine/kernel/world';
 import type { Paxos } from '../../model/state';
 import { chosenIn, contextOf } from '../group';
-import { say } from './parts';
+import { fact, say } from './parts';
 
 /** More do not fit into a reason. */
 const mostNames = 5;
@@ -33,7 +33,7 @@ export function whyOther(past: Past<Paxos>, invariant: string, values: Facts): S
   const promises = contextOf(processOf(head.world, values.process as ProcessId))?.proposer.promises ?? [];
   if (invariant !== 'later-ballots-agree' || promises.length === 0) return null;
   const reporter = promises.find(({ accepted }) => accepted?.value === values.chosen);
-  if (!reporter && hasBrokenAssumption(past)) return say('because.notReported', values);
+  if (!reporter && hasBrokenAssumption(past)) return fact('because.notReported', values);
   const rule = reporter ? 'takes-newest-value' : 'reports-accepted';
   const from = reporter ? nameIn(head.world, reporter.from) : 'none';
   return setup.rulesOff.join() === rule ? say('because.ignoresReport', { ...values, from }) : null;

@@ -23,7 +23,7 @@ import type { Claim } from './kinds';
 import { isRemoved, waitingIn } from './member-changes';
 import { areEnough, haveSameVoters, isUp, overviewOf, reachesMajority } from './overview';
 import { requestClaim } from './request-claims';
-import { amongVoters, fixedTimeout, say, saying } from './say';
+import { amongVoters, fact, fixedTimeout, say, saying } from './say';
 import { whileLeads } from './stays-true';
 
 /** What the user did, and what it means for the cluster. */
@@ -73,10 +73,10 @@ function meaningOf(change: Change, act: Act<Raft>, { says, because }: Claim): Pa
     case 'start':
       return { because: forgetsCommits(world, act.process) ?? because };
     case 'skew':
-      return { because: say('because.skew', says.values) };
+      return { because: fact('because.skew', says.values) };
     case 'timer': {
       const values = { name: nameIn(world, act.process), timer: act.timer, ms: Math.round(act.after / 1000) };
-      return { ...saying('timer', null, values), because: say('because.timer', { timer: act.timer }) };
+      return { ...saying('timer', null, values), because: fact('because.timer', { timer: act.timer }) };
     }
     default:
       return {};
@@ -97,7 +97,7 @@ function afterLoss({ before, world, index }: Change, id: ProcessId): Partial<Cla
   const lost = [...slice(world.requests)].filter(
     ({ target, outcome }) => target === id && outcome?.type === 'lost' && outcome.step === index,
   );
-  if (lost.length > 0) return { because: unusual(say('because.lostClient', { count: lost.length })) };
+  if (lost.length > 0) return { because: unusual(fact('because.lostClient', { count: lost.length })) };
   const earlier = before();
   const { stable, durable } = contextOf(processOf(earlier, id)) ?? {};
   const isSent = world.setup.rulesOff.includes('vote-on-disk') && !isRunning(processOf(world, id));
@@ -112,11 +112,11 @@ function afterLoss({ before, world, index }: Change, id: ProcessId): Partial<Cla
   const isSimple = isAgreed && !isJoint(members) && voters.includes(id);
   const among = amongVoters(world.processes, voters);
   const left = { up: up.length, need: majority(voters.length), ...among };
-  if (isSimple && !areEnough(members, up)) return { because: unusual(say('because.tooFewLeft', left)) };
+  if (isSimple && !areEnough(members, up)) return { because: unusual(fact('because.tooFewLeft', left)) };
   // During a split, an older leader can still lead some of them. A candidate has already stopped waiting for a heartbeat.
   const areFollowers = up.every((each) => stateOf(processOf(world, each)) === 'follower');
   if (leader?.id === id && leaders(world).length === 0 && areFollowers) {
-    const because = say('because.leaderDies', { ...silence(world), ...among, ...fixedTimeout(world) });
+    const because = fact('because.leaderDies', { ...silence(world), ...among, ...fixedTimeout(world) });
     return { because: because.values.unit === 's' ? unusual(because) : because };
   }
   // During a cut, the number of servers says nothing.
@@ -132,7 +132,7 @@ function forgetsCommits(world: World<Raft>, id: ProcessId): StorySentence | null
   if (world.setup.rulesOff.includes('sessions-in-snapshot') && server?.disk.stable.log.base.index)
     return say('because.bareSnapshot');
   return server?.earlier && lastIndex(server.disk.stable.log) > 0
-    ? { ...say('because.start'), listId: 'raft.list.because.start' }
+    ? { ...fact('because.start'), listId: 'raft.list.because.start' }
     : null;
 }
 

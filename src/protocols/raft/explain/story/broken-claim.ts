@@ -29,7 +29,7 @@ import { entryName, entryOn } from './entry-name';
 import { clockOf, unlessOff } from './event';
 import type { Claim } from './kinds';
 import { overviewOf } from './overview';
-import { ruleOff, say } from './say';
+import { fact, ruleOff, say } from './say';
 import { dataAfter } from './session-claims';
 
 /** Some rules protect only one property. If several rules are off, one of these is to blame. */
@@ -85,7 +85,7 @@ function erasedSince(past: Past<Raft>, broken: Broken): Sentence | null {
     const isReplaced = entry && ![null, entry.term].includes(termAt(log, entry.index));
     return isReplaced && hasEntry(logAt(past, broken.step, server.id), entry);
   });
-  return loser ? say('because.overwritten', { loser: nameIn(past, loser.id) }) : null;
+  return loser ? fact('because.overwritten', { loser: nameIn(past, loser.id) }) : null;
 }
 
 /** What the only rule that is off has done, if its name does not say that. After a broken assumption, whose votes have counted. */
@@ -95,12 +95,12 @@ function ownReason(past: Past<Raft>, { invariant, facts, step }: Broken, names: 
   const isOutside = hasBrokenAssumption(past);
   if (isOutside && invariant === 'leader-completeness') {
     const voters = electorsOf(past, facts.process as ProcessId, step);
-    return say('because.electors', { ...names, voters, count: voters.length });
+    return fact('because.electors', { ...names, voters, count: voters.length });
   }
   if ((isOutside || ['one-vote-a-term', 'vote-on-disk'].includes(rule)) && invariant === 'election-safety') {
     const [first = [], second = []] = [facts.other, facts.process].map((id) => electorsOf(past, id as ProcessId, step));
     const voter = first.find((each) => second.includes(each));
-    return voter ? say('because.twoMajorities', { voter, isRival: Object.values(names).includes(voter) }) : null;
+    return voter ? fact('because.twoMajorities', { voter, isRival: Object.values(names).includes(voter) }) : null;
   }
   if (rule === 'changes-after-own-commit' && invariant === 'leader-completeness')
     return say('because.otherList', { ...names, voters: electorsOf(past, facts.process as ProcessId, step) });

@@ -11,7 +11,7 @@ import { type Event, isOneLeaderATerm, unlessOff } from './event';
 import type { Claim } from './kinds';
 import { areEnough, isDeaf, overviewOf, reachesMajority } from './overview';
 import { votedCause } from './refusal-causes';
-import { claimOf, say } from './say';
+import { claimOf, fact, say } from './say';
 import { aboutRemoved, futility, remedy, split, whyVain } from './situation';
 import { whileCampaigns, whileLeads } from './stays-true';
 import { isTooSlow } from './timeouts';
@@ -33,7 +33,7 @@ export function toldCampaign(event: Event, term: number): Claim | null {
   const more = { about: about(actor), staysTrue: whileCampaigns(actor, term) };
   const inviter = step.effects.find((effect) => effect.type === 'because' && effect.rule === 'told-to-campaign');
   if (inviter?.type === 'because') {
-    const because = unusual(say('because.asked', { leader: nameIn(world, Number(inviter.facts.from) as ProcessId) }));
+    const because = unusual(fact('because.asked', { leader: nameIn(world, Number(inviter.facts.from) as ProcessId) }));
     return claimOf('campaigns', actor, values, { ...more, because, chapter: say('chapter.campaign') });
   }
   const change = leader?.context.stable.log.memberships.at(-1);
@@ -42,6 +42,8 @@ export function toldCampaign(event: Event, term: number): Claim | null {
   if (isDecided && !everyone(members).includes(actor))
     return claimOf('removed', actor, values, {
       ...more,
+      // Servers that a forced list has left out can be a majority of the old list.
+      says: { ...say('claim.removed', values), statedId: null },
       because: say('because.removed'),
       next: aboutRemoved(world),
     });
@@ -57,7 +59,7 @@ export function toldCampaign(event: Event, term: number): Claim | null {
   const cause = whyVain(world, actor);
   // If nothing has changed since its last attempt, the page has already said why it fails.
   const isKnown = last !== undefined && last.step > lastActBefore(event) && !isDeaf(world, actor);
-  const vain = cause !== null && isKnown ? unusual(say('because.tooFew')) : cause;
+  const vain = cause !== null && isKnown ? unusual(fact('because.tooFew')) : cause;
   if (isRival && isVoter(members, actor) && vain === null && world.processes.every((each) => termOf(each) <= term))
     return toldRival(world, actor, term);
   const { preVote, checkQuorum } = world.setup.config;
@@ -75,7 +77,7 @@ export function toldCampaign(event: Event, term: number): Claim | null {
       unprotected ??
       (last?.facts.term === term - 1 ? lostTerm(world, actor, term - 1) : null) ??
       ownList(world, actor, 'able') ??
-      (isHurried(event) ? unusual(say('because.hurried')) : unlessOff(world, 'campaigns', { first })),
+      (isHurried(event) ? unusual(fact('because.hurried')) : unlessOff(world, 'campaigns', { first })),
     next: vain && remedy(world),
     terms: [say('term.roles')],
   });
@@ -117,7 +119,7 @@ function ownList(world: World<Raft>, id: ProcessId, kind: 'vain' | 'able'): Sent
   const differs = (voters: readonly ProcessId[]): boolean => voters.join() !== own.join();
   const hasOther = world.processes.some((each) => differs(votersOf(membersOf(world, each.id))));
   return hasOther && differs(overviewOf(world).voters)
-    ? unusual(say('because.ownList', { count: own.length, kind }))
+    ? unusual(fact('because.ownList', { count: own.length, kind }))
     : null;
 }
 

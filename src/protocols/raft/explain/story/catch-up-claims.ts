@@ -11,7 +11,7 @@ import { contextOf, stableOf } from '../cluster';
 import type { Event } from './event';
 import type { Claim } from './kinds';
 import { areLinked, overviewOf } from './overview';
-import { claimOf, say } from './say';
+import { claimOf, fact, say } from './say';
 
 type AppendEntries = Extract<RaftMessage, { readonly type: 'AppendEntries' }>;
 
@@ -41,7 +41,10 @@ export function toldMissing({ step, world, actor }: Event, to: ProcessId, messag
     to,
     { ...values, count },
     {
-      ...{ because: say(previous.index === 0 ? 'because.lacksAll' : 'because.lacks', values), about: about(to, actor) },
+      ...{
+        because: fact(previous.index === 0 ? 'because.lacksAll' : 'because.lacks', values),
+        about: about(to, actor),
+      },
     },
   );
 }

@@ -7,7 +7,7 @@ import { everyone } from '../../model/members';
 import type { Raft } from '../../model/state';
 import { membersOf } from '../cluster';
 import type { Claim } from './kinds';
-import { say } from './say';
+import { fact, say } from './say';
 
 /**
  * A server that is not on the leader's list gets no heartbeat. So it campaigns again and again, and each newer term deposes the
@@ -34,7 +34,7 @@ export function deposedAgain(past: Past<Raft>): Claim | null {
   )?.process;
   if (outsider === undefined) return null;
   return claim('deposedAgain', say('claim.deposedAgain'), news + 1, {
-    because: say('because.deposedAgain', { name: nameIn(past, outsider) }),
+    because: fact('because.deposedAgain', { name: nameIn(past, outsider) }),
     about: about(outsider),
     namesCause: true,
     isKey: true,

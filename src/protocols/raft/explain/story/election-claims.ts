@@ -14,13 +14,13 @@ import { isVoter } from '../../model/members';
 import type { Raft } from '../../model/state';
 import { contextOf, isOpen, membersOf, type Server, stableOf, stateOf, termOf, wouldVote } from '../cluster';
 import { entryOn } from './entry-name';
-import { type Event, unlessOff } from './event';
+import { type Event, factUnlessOff, unlessOff } from './event';
 import { forgottenVote } from './forgotten';
 import type { Claim } from './kinds';
 import { untilWrite, whyEntryWaits, whyFateIsOpen } from './next-write';
 import { areEnough, areLinked, overviewOf, reachesMajority } from './overview';
 import { votedCause } from './refusal-causes';
-import { claimOf, say } from './say';
+import { claimOf, fact, say } from './say';
 import { afterSuccess } from './situation';
 import { whileCampaigns, whileIn, whileLeads } from './stays-true';
 import { rivalsIn, votersFor, winningVotes } from './tallies';
@@ -42,7 +42,7 @@ export function toldSecondVote(event: Event, candidate: ProcessId, term: number)
     actor,
     { voter: nameIn(world, actor), name: nameIn(world, candidate), term },
     {
-      because: say(hasForgotten ? 'because.forgotVote' : 'because.votesAgain', {
+      because: fact(hasForgotten ? 'because.forgotVote' : 'because.votesAgain', {
         first: first === actor ? 'self' : nameIn(world, first),
       }),
       isKey: true,
@@ -147,8 +147,10 @@ export function toldVote({ world, actor }: Event, candidate: ProcessId, term: nu
       staysTrue: whileCampaigns(candidate, term),
       because:
         whyUnheard(world, candidate, given) ??
-        (missed > 0 ? unusual(say('because.votesMissed', { missed })) : null) ??
-        (members.outgoing.length > 0 ? unusual(say('because.joint')) : unlessOff(world, id, count)),
+        (missed > 0 ? unusual(fact('because.votesMissed', { missed })) : null) ??
+        (members.outgoing.length > 0
+          ? unusual(fact('because.joint'))
+          : unlessOff(world, id, count, isEnough ? say : fact)),
       about: about(candidate, ...given),
       cause: votedCause(world, actor),
     },
@@ -162,7 +164,7 @@ function whyUnheard(world: World<Raft>, candidate: ProcessId, given: readonly Pr
     const canAnswer = isOpen(world, id, candidate) && (status !== 'down' || given.includes(id));
     return id === candidate || (role?.type === 'candidate' && role.votes[id]) || canAnswer ? [id] : [];
   });
-  return areEnough(membersOf(world, candidate), heard) ? null : unusual(say('because.unheard'));
+  return areEnough(membersOf(world, candidate), heard) ? null : unusual(fact('because.unheard'));
 }
 
 /** Votes can wait for a candidate, for example during a pause. Then it wins a term that is over. */
@@ -187,7 +189,7 @@ export function toldWin({ step, world, actor }: Event, term: number): Claim {
     actor,
     { name: nameIn(world, actor), term },
     {
-      because: say('because.winsLate', { newest }),
+      because: fact('because.winsLate', { newest }),
       about: about(actor),
       staysTrue: whileIn('leader', actor),
     },
@@ -256,7 +258,7 @@ export function toldLeader(world: World<Raft>, id: ProcessId): Claim {
 function whyLeads(world: World<Raft>, id: ProcessId): Sentence {
   const { voters, outgoing } = membersOf(world, id);
   if (outgoing.length > 0)
-    return reachesMajority(world, id) ? unusual(unlessOff(world, 'leadsJoint')) : unusual(say('because.joint'));
+    return reachesMajority(world, id) ? unusual(factUnlessOff(world, 'leadsJoint')) : unusual(fact('because.joint'));
   if (!voters.includes(id)) return unusual(say('because.leadsWithoutVote'));
   return unlessOff(world, 'leads', { need: majority(voters.length), count: voters.length });
 }

@@ -14,7 +14,7 @@ import { membersOf, type Server, stableOf } from '../cluster';
 import { beforeRun, repairSince } from './first-disks';
 import type { ClaimKind } from './kinds';
 import { areEnough, reachedBy, reachesMajority } from './overview';
-import { say } from './say';
+import { fact, say } from './say';
 
 const replaces: readonly ClaimKind[] = [
   'leads',
@@ -138,13 +138,13 @@ function whyWon(
   const members = membersOf(past.head.world, winner);
   if (own === undefined || areEnough(members, [winner])) return null;
   const name = nameIn(past, winner);
-  if (own.askedBy !== null) return say('won.handover', { name, leader: nameIn(past, own.askedBy) });
+  if (own.askedBy !== null) return fact('won.handover', { name, leader: nameIn(past, own.askedBy) });
   const earlier = attempts.slice(0, position).filter(({ by }) => by !== winner);
   // The log has decided only if the refusals have cost that candidate its majority.
   const outdated = earlier.findLast(
     ({ yes, tooOld }) => !areEnough(members, yes) && areEnough(members, [...yes, ...tooOld]),
   );
-  if (outdated !== undefined) return say('won.log', { rival: nameIn(past, outdated.by) });
+  if (outdated !== undefined) return fact('won.log', { rival: nameIn(past, outdated.by) });
   // A server that the start has left behind asks for a term that is over.
   const { newestEra } = beforeRun(past.setup);
   const rival = earlier.find((each) => each.term === term || (!followsFailure && each.term <= newestEra));
@@ -152,8 +152,8 @@ function whyWon(
   if (rival !== undefined) {
     const wasAlone = !reachesMajority(worldAt(past, rival.step), rival.by);
     const cause = wasAlone ? 'cut' : processOf(world, rival.by)?.status === 'up' ? 'votes' : 'stopped';
-    return say('won.votes', { rival: nameIn(past, rival.by), cause });
+    return fact('won.votes', { rival: nameIn(past, rival.by), cause });
   }
-  if (!followsFailure && hasOnlyFitLog(world, winner)) return say('won.onlyLog', { name });
-  return followsFailure ? say('won.again', { name, failed: term - 1 }) : say('won.first', { name });
+  if (!followsFailure && hasOnlyFitLog(world, winner)) return fact('won.onlyLog', { name });
+  return followsFailure ? say('won.again', { name, failed: term - 1 }) : fact('won.first', { name });
 }

@@ -15,14 +15,14 @@ import { everyone, isMajority, votersOf } from '../../model/members';
 import type { Raft, RaftRequest, RaftResult } from '../../model/state';
 import { contextOf, leaderOf, membersOf, type Server, stableOf, stateOf } from '../cluster';
 import { entryName, entryOn, shortened, shortRequest } from './entry-name';
-import { clockOf, type Event, logRuleOff, unlessOff } from './event';
+import { clockOf, type Event, factUnlessOff, logRuleOff, unlessOff } from './event';
 import { whyOlderEntryGoes } from './first-disks';
 import { inheritedWrite } from './inherited-write';
 import type { Claim } from './kinds';
 import { lostWrites } from './lost-writes';
 import { allDisksWith, areEnough, areLinked, disksWith, isSafe, isUp, overviewOf } from './overview';
 import { conflictsOf } from './repair-claims';
-import { claimOf, ruleOff, say } from './say';
+import { claimOf, fact, ruleOff, say } from './say';
 import { sessionClaim } from './session-claims';
 import { aboutRemoved, afterSuccess } from './situation';
 import { canDiverge } from './two-lists';
@@ -65,6 +65,8 @@ export function commitClaim({ past, step, world, actor }: Event, index: number):
   const more = { about: about(...voters), next: afterSuccess(world, actor), terms: [say('term.block')] };
   if (!isOnDisks)
     return claimOf('unsafe', null, values, {
+      // Servers that a forced list has left out can be a majority of the old list.
+      says: { ...say('claim.unsafe', values), statedId: null },
       staysTrue: (later) => !isSafe(later, index),
       ...{
         ...more,
@@ -95,7 +97,7 @@ export function commitClaim({ past, step, world, actor }: Event, index: number):
   const isOthers = voters.length === 1 && !voters.includes(actor);
   const far = unawaitedFar(world, actor, voters, ({ disk }) => agreeAt(disk.stable.log, log, index));
   const because = hasSnapshot
-    ? say('because.snapshotTaken', { name: nameIn(world, actor) })
+    ? fact('because.snapshotTaken', { name: nameIn(world, actor) })
     : unlessOff(world, isJoint ? 'committedJoint' : isOthers ? 'committedByOther' : 'committed', {
         need: majority(voters.length),
       });
@@ -148,8 +150,8 @@ export function toldMembers(world: World<Raft>, id: ProcessId): Claim {
   return claimOf('members', id, values, {
     ...(isAboutOne && { says: { ...say('claim.members', values), listId: 'raft.list.claim.members' } }),
     because: isJoint
-      ? say('because.joint')
-      : say(canDiverge(world) ? 'because.askedChange' : 'because.changes', change),
+      ? fact('because.joint')
+      : fact(canDiverge(world) ? 'because.askedChange' : 'because.changes', change),
     about: about(...votersOf(members)),
     chapter: say('chapter.members'),
     staysTrue: (later) => JSON.stringify(memberFacts(later, id)) === JSON.stringify(values),
@@ -245,7 +247,8 @@ const whyAnswered = (past: Past<Raft>, actor: ProcessId): Sentence => {
   // The value can be right by chance, but the lease no longer means what it should.
   if (reads === 'lease' && leaderOf(past.head.world) !== actor)
     return say('because.old.lease', { clock: clockOf(past, actor) });
-  return unlessOff(past, `reads.${['leader', 'follower'].includes(reads) ? 'atOnce' : reads}`);
+  if (reads === 'lease') return unlessOff(past, 'reads.lease');
+  return factUnlessOff(past, `reads.${['leader', 'follower'].includes(reads) ? 'atOnce' : reads}`);
 };
 
 const lostIn = (effects: Event['step']['effects']): number =>

@@ -7,7 +7,7 @@ import { toArray } from '../../../../engine/kernel/vector';
 import { processOf, type World } from '../../../../engine/kernel/world';
 import type { SafetyRule } from '../../model/rules';
 import type { Raft } from '../../model/state';
-import { say } from './say';
+import { fact, say } from './say';
 
 /** What a claim about an event can use. */
 export interface Event {
@@ -68,14 +68,18 @@ export function unlessOff(
   { setup }: Pick<World<Raft>, 'setup'>,
   id: string,
   values: Sentence['values'] = {},
+  make = say,
 ): Sentence {
   const needed = reliesOn[id];
   const off = setup.rulesOff.find((rule) => needed?.some((each) => each === rule) ?? !answerRules.includes(rule));
-  if (off === undefined) return say(`because.${id}`, values);
+  if (off === undefined) return make(`because.${id}`, values);
   return withWeakForm.includes(id)
-    ? say(`because.${id}`, { ...values, isWeak: true, isUnsaved: setup.rulesOff.join() === 'vote-on-disk' })
+    ? make(`because.${id}`, { ...values, isWeak: true, isUnsaved: setup.rulesOff.join() === 'vote-on-disk' })
     : say('because.ruleOff', { rule: off });
 }
+
+/** The same for a reason that is proved. */
+export const factUnlessOff: typeof unlessOff = (world, id, values) => unlessOff(world, id, values, fact);
 
 /** Names a rule that is off, if the log relies on it. */
 export function logRuleOff({ setup }: Pick<World<Raft>, 'setup'>): Sentence | null {

@@ -8,11 +8,9 @@ import { isJoint, isVoter, votersOf } from '../../model/members';
 import type { Raft } from '../../model/state';
 import { leaders, membersOf, stateOf, termOf } from '../cluster';
 import { canAnyWin, canCommit, isDeaf, isUp, overviewOf } from './overview';
-import { proved } from './proved';
 import { timeouts } from './timeouts';
 
 export const faults: Faults<Raft> = {
-  proved,
   waitIn,
   timeouts,
   explains: ['tooFew', 'noSide', 'campaigns', 'again'],

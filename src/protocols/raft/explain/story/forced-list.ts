@@ -19,7 +19,7 @@ import type { Event } from './event';
 import { lacksOlderEntry } from './first-disks';
 import type { Claim } from './kinds';
 import { areEnough, areLinked, haveSameVoters, reachedBy } from './overview';
-import { claimOf, say, saying } from './say';
+import { claimOf, fact, say, saying } from './say';
 import { positionOfRequest } from './stale-read';
 
 // What the story says after a server has started with its own list of voters.
@@ -52,7 +52,7 @@ export function toldForced(past: Past<Raft>, id: ProcessId): Partial<Claim> {
   const { world } = past.head;
   return {
     ...saying('forced', id, { name: nameIn(world, id), count: membersOf(world, id).voters.length }),
-    because: unusual(say('because.forced', lackedBy(past, world, id))),
+    because: unusual(fact('because.forced', lackedBy(past, world, id))),
     isKey: true,
   };
 }
@@ -69,7 +69,7 @@ export function goesOn({ past, world, actor }: Event, index: number): Claim | nu
   if (!haveSameVoters(before.members, now.members) || others.length === 0) return null;
   const lacked = lackedBy(past, world, actor);
   const because = unusual(
-    lacked.lacks === 0 ? say('because.goesOn', lacked.lacksOlder ? lacked : {}) : say('because.forced', lacked),
+    lacked.lacks === 0 ? fact('because.goesOn', lacked.lacksOlder ? lacked : {}) : fact('because.forced', lacked),
   );
   const more = { because, about: about(actor), isKey: true, next: ifReturn(world, listed, others) };
   return claimOf('goesOn', actor, { name: nameIn(world, actor) }, more);
@@ -116,7 +116,7 @@ function hearsOutsider({ step, world, actor }: Event): boolean {
 
 /** Why a leader steps down, if its forced list has left out the server that deposes it. */
 export const whyDeposed = (event: Event): Sentence | null =>
-  hearsOutsider(event) ? unusual(say('because.byForce.reached', { name: nameIn(event.world, event.actor) })) : null;
+  hearsOutsider(event) ? unusual(fact('because.byForce.reached', { name: nameIn(event.world, event.actor) })) : null;
 
 /** Whether a step can make a server follow a leader outside its forced list. It needs no replay. */
 export function bringsOutsideLeader({ head }: Past<Raft>, step: Step<Raft>): boolean {
@@ -136,7 +136,7 @@ export function outsideLeaderClaim(event: Event): Claim | null {
   // A leader that steps down has its own sentence.
   if (before?.leader === leader || before?.role.type === 'leader') return null;
   const values = { name: nameIn(world, actor), leader: nameIn(world, leader) };
-  const because = unusual(say('because.followsOutsider', values));
+  const because = unusual(fact('because.followsOutsider', values));
   return claimOf('followsOutsider', actor, values, { because, about: about(actor, leader), isKey: true });
 }
 
@@ -146,7 +146,7 @@ export function twoClusters(world: World<Raft>): Claim | null {
   const both = rivalLeaders(world);
   if (both === null) return null;
   const values = { name: nameIn(world, both[0]), other: nameIn(world, both[1]) };
-  const more = { because: unusual(say('because.twoClusters')), about: about(...both), isKey: true, next: ifHeals };
+  const more = { because: unusual(fact('because.twoClusters')), about: about(...both), isKey: true, next: ifHeals };
   return claimOf('twoClusters', null, values, more);
 }
 

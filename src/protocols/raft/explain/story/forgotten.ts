@@ -6,7 +6,7 @@ import { type Forgotten, forgottenIn } from '../../../shared/forgotten';
 import { lastIndex } from '../../model/log';
 import type { Raft } from '../../model/state';
 import type { Event } from './event';
-import { say } from './say';
+import { fact } from './say';
 
 // What the story says after the act `forget`.
 
@@ -16,8 +16,8 @@ type Lost = Forgotten<Raft>;
 export function had(past: Past<Raft>, { what, process, count, before, after }: Lost): Sentence {
   const { term, votedFor, log } = before;
   if (what !== 'vote' || votedFor === null)
-    return say('because.had.entry', { count, index: lastIndex(log), first: lastIndex(after.log) + 1 });
-  return say('because.had.vote', { term, first: votedFor === process ? 'self' : nameIn(past, votedFor) });
+    return fact('because.had.entry', { count, index: lastIndex(log), first: lastIndex(after.log) + 1 });
+  return fact('because.had.vote', { term, first: votedFor === process ? 'self' : nameIn(past, votedFor) });
 }
 
 /** The server for which the actor had voted in this term, before it forgot that. */

@@ -2,6 +2,7 @@ import type { ElectionPart, KeySentence, KeySentences } from '../../../../engine
 import type { Claim, StorySentence } from '../../../../engine/contract/story';
 import { bothLeaders, haveSameOldLeader, isPlainWait, oldLeaderIn } from '../../../shared/faults/wait-lines';
 import { sharedKeySentences, twoLines } from '../../../shared/key-sentences';
+import { proved } from '../../../shared/proved';
 import type { ClaimKind } from './kinds';
 import { say } from './say';
 
@@ -10,6 +11,7 @@ type Row = KeySentence<Kind>;
 
 const line = (id: string, { says, because }: Claim): StorySentence =>
   say(`key.${id}`, { ...because?.values, ...says.values });
+const factLine = (id: string, claim: Claim): StorySentence => proved(line(id, claim));
 
 /** Whether the reason of a claim counts a majority of more than one server. */
 const hasMajority = ({ because }: Claim): boolean => Number(because?.values.need) > 1;
@@ -43,7 +45,7 @@ const election: Row = {
     isStuck(own) ? isStuck(later) : votes.some((kind) => kind === later.kind) && haveSame('term')(own, later),
   coversUnusual: areStuck,
   saysUnusual(claim) {
-    if (isStuck(claim)) return line('futile', claim);
+    if (isStuck(claim)) return factLine('futile', claim);
     return typeof claim.because?.values.old === 'number' ? line('lostTerm', claim) : null;
   },
 };
@@ -58,20 +60,20 @@ export const keySentences: KeySentences<Kind> = {
   ...sharedKeySentences,
   opening: {},
 
-  asksFirst: { ...stuck, saysUnusual: (claim) => (isStuck(claim) ? line('futilePreVote', claim) : null) },
+  asksFirst: { ...stuck, saysUnusual: (claim) => (isStuck(claim) ? factLine('futilePreVote', claim) : null) },
   campaigns: {
     ...election,
-    says: (claim) => (claim.because?.values.first === 'yes' ? line('timedOut', claim) : claim.says),
+    says: (claim) => (claim.because?.values.first === 'yes' ? factLine('timedOut', claim) : claim.says),
   },
   again: election,
   rivals: { covers: votes, isRelated: haveSame('term') },
   votes: { covers: votes, isRelated: haveSame('name') },
   enoughVotes: {},
-  refuses: { says: (claim) => claim.contest && line('refuses', claim), covers: ['votes'] },
-  ignores: { says: (claim) => line('ignores', claim), covers: ['ignores'], isRelated: haveSame('name') },
+  refuses: { says: (claim) => claim.contest && factLine('refuses', claim), covers: ['votes'] },
+  ignores: { says: (claim) => factLine('ignores', claim), covers: ['ignores'], isRelated: haveSame('name') },
   split: {},
   tooOld: {},
-  givesUp: { says: (claim) => line('givesUp', claim) },
+  givesUp: { says: (claim) => factLine('givesUp', claim) },
   followsAgain: {},
   leads: {
     says: (claim) => (hasMajority(claim) ? line('elected', claim) : claim.says),
@@ -88,7 +90,7 @@ export const keySentences: KeySentences<Kind> = {
   goesOn: { isOutcome: true },
   followsOutsider: { isOutcome: true },
   twoClusters: { isOutcome: true },
-  stepsDown: { says: (claim) => line(claim.because?.values.from === undefined ? 'alone' : 'outdated', claim) },
+  stepsDown: { says: (claim) => factLine(claim.because?.values.from === undefined ? 'alone' : 'outdated', claim) },
 
   tooFew: {
     ...stuck,
@@ -108,7 +110,7 @@ export const keySentences: KeySentences<Kind> = {
   older: { saysUnusual: (claim) => (claim.because?.isGeneral ? null : line('survived', claim)) },
   mismatch: { covers: ['stepsBack'], isRelated: (own, later) => own.says.values.name === later.says.values.to },
   stepsBack: {},
-  lacks: { says: (claim) => line('lacks', claim), covers: ['lacks'] },
+  lacks: { says: (claim) => factLine('lacks', claim), covers: ['lacks'] },
   caughtUp: { covers: ['caughtUp'] },
 };
 

@@ -11,7 +11,7 @@ import { entryName } from './entry-name';
 import type { Event } from './event';
 import type { Claim } from './kinds';
 import { hasCopy } from './receipts';
-import { claimOf, say } from './say';
+import { claimOf, fact } from './say';
 
 /**
  * The writes that are gone for good after a leader has committed its first own entry: another leader took them and died, and this one
@@ -39,7 +39,7 @@ export function lostWrites({ past, world, actor }: Event, log: Log, since: numbe
     null,
     { ...newest, count, fate },
     {
-      because: say('because.lostWrites', { name: nameIn(world, actor), count }),
+      because: fact('because.lostWrites', { name: nameIn(world, actor), count }),
       about: about(actor),
     },
   );

@@ -8,11 +8,11 @@ import { newcomersOf } from '../cluster';
 import { toldMembers } from './entry-claims';
 import type { Event } from './event';
 import type { Claim } from './kinds';
-import { claimOf, say } from './say';
+import { claimOf, fact, say } from './say';
 
 export const copyFirst = (world: World<Raft>, ids: readonly ProcessId[]): Claim =>
   claimOf('copiesFirst', ids[0] ?? null, namesOf(world, ids), {
-    ...{ because: say('because.copiesFirst'), about: about(...ids), chapter: say('chapter.members') },
+    ...{ because: fact('because.copiesFirst'), about: about(...ids), chapter: say('chapter.members') },
     staysTrue: (later) => later.processes.some(({ id }) => newcomersOf(later, id).length > 0),
   });
 
@@ -31,6 +31,6 @@ export function toldNewcomers({ world, actor }: Event, rule: string, facts: Fact
   const more = { about: about(actor, ...ids) };
   if (rule === 'newcomers-ready') return toldMembers(world, actor);
   return rule === 'round-was-slow'
-    ? claimOf('nextRound', ids[0] ?? null, values, { ...more, because: say('because.nextRound') })
-    : claimOf('notAdded', actor, values, { ...more, because: say(`because.notAdded.${facts.reason}`) });
+    ? claimOf('nextRound', ids[0] ?? null, values, { ...more, because: fact('because.nextRound') })
+    : claimOf('notAdded', actor, values, { ...more, because: fact(`because.notAdded.${facts.reason}`) });
 }

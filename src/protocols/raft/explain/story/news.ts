@@ -35,7 +35,7 @@ import { newerTermCause } from './refusal-causes';
 import { refusedVote } from './refused-vote';
 import { refusedEntries, repairRules, stepsBack } from './repair-claims';
 import { isRoutine, routineClaim } from './routine';
-import { claimOf, say } from './say';
+import { claimOf, fact, say } from './say';
 import { aboutRemoved, afterSuccess, futility, vacant, whyVain } from './situation';
 import { whileIn } from './stays-true';
 import { answersAfterSave, toldStored } from './stored-claim';
@@ -179,7 +179,7 @@ function because(event: Event, rule: string, facts: Facts): Claim | null {
   if (rule === 'vote-refused') return refusedVote(event, facts);
   if (rule === 'vote-given') return keptVote(event, facts);
   if (rule === 'transfer-ends')
-    return claimOf('noHandover', actor, { name }, { because: say('because.noHandover'), about: about(actor) });
+    return claimOf('noHandover', actor, { name }, { because: fact('because.noHandover'), about: about(actor) });
   if (rule === 'entry-missing') return refusedEntries(event, facts);
   if (rule === 'looks-further-back') return stepsBack(event, facts);
   if (rule === 'newer-term') return givesUp(event, Number(facts.term));
@@ -187,7 +187,7 @@ function because(event: Event, rule: string, facts: Facts): Claim | null {
   if (rule === 'lease-promised') {
     const values = { voter: name, name: nameIn(world, Number(facts.from) as ProcessId) };
     return claimOf('waitsForLease', actor, values, {
-      because: say('because.waitsForLease'),
+      because: fact('because.waitsForLease'),
       about: about(actor),
     });
   }
@@ -202,7 +202,7 @@ function because(event: Event, rule: string, facts: Facts): Claim | null {
       ...{
         because:
           whyVain(world, null) ??
-          (reachesMajority(world, actor) ? say('because.asksFirst') : unusual(say('because.asksInVain'))),
+          (reachesMajority(world, actor) ? fact('because.asksFirst') : unusual(fact('because.asksInVain'))),
         about: about(actor),
       },
       staysTrue: whileIn('preCandidate', actor),
@@ -221,13 +221,13 @@ function protects({ world, actor }: Event, from: ProcessId): Claim {
       actor,
       { voter: name, name: nameIn(world, from) },
       {
-        ...{ ...more, because: say('because.ignores') },
+        ...{ ...more, because: fact('because.ignores') },
       },
     );
   const leader = known === actor ? 'self' : nameIn(world, known);
   const staysTrue = (later: World<Raft>): boolean =>
     whileIn('leader', actor)(later) || contextOf(processOf(later, actor))?.hearsLeader === true;
-  return claimOf('believes', actor, { name, leader }, { ...more, staysTrue, because: say('because.believes') });
+  return claimOf('believes', actor, { name, leader }, { ...more, staysTrue, because: fact('because.believes') });
 }
 
 function stepsDown(event: Event): Claim {
@@ -239,11 +239,11 @@ function stepsDown(event: Event): Claim {
   const because = reasons.includes('newer-term')
     ? heardOfTerm(event, values.term)
     : reasons.includes('majority-silent')
-      ? say('because.stepsDown.alone', values)
+      ? fact('because.stepsDown.alone', values)
       : // With a rule off or an empty disk, a term can have two leaders.
         leader !== null && leader !== actor
-        ? unusual(say('because.stepsDown.rival', { leader: nameIn(world, leader), ...values }))
-        : unusual(say(isLearner ? 'because.stepsDown.learns' : 'because.stepsDown.left', values));
+        ? unusual(fact('because.stepsDown.rival', { leader: nameIn(world, leader), ...values }))
+        : unusual(fact(isLearner ? 'because.stepsDown.learns' : 'because.stepsDown.left', values));
   return claimOf(
     'stepsDown',
     actor,
@@ -258,7 +258,7 @@ function stepsDown(event: Event): Claim {
 }
 
 const heardOfTerm = ({ step, world, actor }: Event, term: number): Sentence =>
-  say('because.stepsDown.newerTerm', { term, from: nameIn(world, arrivalIn(step)?.from ?? actor) });
+  fact('because.stepsDown.newerTerm', { term, from: nameIn(world, arrivalIn(step)?.from ?? actor) });
 
 /** A candidate has heard of a newer term, perhaps although it had the votes. Once there is a leader, that matters no longer. */
 function givesUp(event: Event, term: number): Claim | null {
@@ -309,7 +309,7 @@ function followsAgain(
     actor,
     { name: nameIn(world, actor) },
     {
-      because: say('because.followsAgain', { leader: name, term }),
+      because: fact('because.followsAgain', { leader: name, term }),
       chapter: say('chapter.leads', { name }),
       next: afterSuccess(world, leader.id),
       staysTrue: (later) => follows(later) && overviewOf(later).leader?.context.stable.term === term,
@@ -320,7 +320,7 @@ function followsAgain(
 function snapshot({ world, actor }: Event, from: ProcessId): Claim {
   const values = { name: nameIn(world, actor), leader: nameIn(world, from) };
   return claimOf('snapshot', actor, values, {
-    ...{ because: say('because.snapshot', values), about: about(actor, from) },
+    ...{ because: fact('because.snapshot', values), about: about(actor, from) },
   });
 }
 

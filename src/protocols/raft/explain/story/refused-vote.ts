@@ -11,7 +11,7 @@ import { keepFailing } from './campaign-claims';
 import { entryOn } from './entry-name';
 import type { Event } from './event';
 import type { Claim } from './kinds';
-import { claimOf, say } from './say';
+import { claimOf, fact, say } from './say';
 
 /** A server has a newer log than a candidate. */
 export function refusedVote(refusal: Event, facts: Facts): Claim | null {
@@ -33,7 +33,7 @@ export function refusedVote(refusal: Event, facts: Facts): Claim | null {
     ]),
   };
   return claimOf('refuses', actor, values, {
-    ...{ because: say(`because.refuses.${kind}`, values), about: about(actor, Number(facts.from) as ProcessId) },
+    ...{ because: fact(`because.refuses.${kind}`, values), about: about(actor, Number(facts.from) as ProcessId) },
     contest,
     cause: contestCause(actor, contest, [say('cause.newerLog'), say('cause.sameTerm')], say('cause.log')),
     entries: [

@@ -8,7 +8,7 @@ import { contextOf, stableOf } from '../cluster';
 import { entryOn } from './entry-name';
 import type { Event } from './event';
 import type { Claim } from './kinds';
-import { claimOf, say } from './say';
+import { claimOf, fact } from './say';
 
 export const repairRules: readonly string[] = ['entry-missing', 'looks-further-back'];
 
@@ -50,7 +50,7 @@ export function refusedEntries(event: Event, facts: Facts): Claim | null {
     actor,
     { name, leader: nameIn(world, leader) },
     {
-      ...{ because: say('because.mismatch', { ...facts, name }), about: about(actor, leader) },
+      ...{ because: fact('because.mismatch', { ...facts, name }), about: about(actor, leader) },
       entries: [
         entryOn(actor, { index, term: Number(facts.own) }),
         entryOn(leader, { index, term: Number(facts.term) }),
@@ -75,7 +75,7 @@ export function stepsBack(event: Event, { from, next }: Facts): Claim | null {
     actor,
     { name: nameIn(world, actor), to: nameIn(world, server), index },
     {
-      ...{ because: say('because.stepsBack', { first }), about: about(actor, server) },
+      ...{ because: fact('because.stepsBack', { first }), about: about(actor, server) },
       entries: [actor, server].map((id) => entryOn(id, { index, term })),
     },
   );

@@ -10,12 +10,12 @@ import type { Raft, RaftRequest } from '../../model/state';
 import { contextOf, membersOf, newcomersOf, stateOf } from '../cluster';
 import { answered, toldMembers } from './entry-claims';
 import { entryOn, shortRequest } from './entry-name';
-import { type Event, unlessOff } from './event';
+import { type Event, factUnlessOff } from './event';
 import type { Claim } from './kinds';
 import { copyFirst } from './newcomer-claims';
 import { untilWrite, whyChangeWaits, whyReadWaits } from './next-write';
 import { areLinked, canCommit, isUp, overviewOf } from './overview';
-import { say, saying } from './say';
+import { fact, say, saying } from './say';
 import { whyNumbered } from './session-claims';
 
 /** What a server does with a request in the same step. */
@@ -37,7 +37,7 @@ export function requestClaim(
     // This leader cannot know whether an earlier change is committed.
     const waits = why === 'own-commit' || why === 'change' ? whyChangeWaits(world, actor) : null;
     if (waits !== null) return { ...told, ...untilWrite(world, actor, waits) };
-    return { ...told, because: say(`because.mustWait.${why}`) };
+    return { ...told, because: fact(`because.mustWait.${why}`) };
   }
   const { leader = null, reads = [] } = contextOf(server) ?? {};
   const answer = effects.find((effect) => effect.type === 'reply');
@@ -57,8 +57,8 @@ export function requestClaim(
   if (waits !== null && leader !== null) return untilWrite(world, leader, waits);
   if (request.type === 'get' && reads.length > 0)
     return stateOf(server) === 'leader'
-      ? { because: unlessOff(world, 'confirms', { name }) }
-      : { because: say('because.asksLeader', { name, leader: leader === null ? '' : nameIn(world, leader) }) };
+      ? { because: factUnlessOff(world, 'confirms', { name }) }
+      : { because: fact('because.asksLeader', { name, leader: leader === null ? '' : nameIn(world, leader) }) };
   if (request.type !== 'change')
     return {
       entries: entriesOfRequest(world, actor),
@@ -66,7 +66,7 @@ export function requestClaim(
         ? request.type === 'numbered'
           ? whyNumbered(world, request)
           : whyProposed(world, actor, request)
-        : unusual(say('because.noMajority', { name })),
+        : unusual(fact('because.noMajority', { name })),
     };
   const newcomers = newcomersOf(world, actor);
   if (newcomers.length > 0) return copyFirst(world, newcomers);
@@ -83,13 +83,13 @@ function entriesOfRequest(world: World<Raft>, leader: ProcessId): Claim['entries
 
 const whyProposed = (world: World<Raft>, leader: ProcessId, { type }: RaftRequest): Sentence =>
   membersOf(world, leader).outgoing.length > 0
-    ? unusual(say('because.joint'))
-    : unlessOff(world, 'proposes', { kind: type });
+    ? unusual(fact('because.joint'))
+    : factUnlessOff(world, 'proposes', { kind: type });
 
 const named = (world: World<Raft>, leader: ProcessId | null): Sentence =>
   leader === null
-    ? say('because.knowsNoLeader')
-    : say('because.namesLeader', {
+    ? fact('because.knowsNoLeader')
+    : fact('because.namesLeader', {
         leader: nameIn(world, leader),
         state: processOf(world, leader)?.status ?? 'down',
       });
@@ -110,7 +110,7 @@ function handsOver(world: World<Raft>, actor: ProcessId, to: ProcessId): Partial
   const role = contextOf(processOf(world, actor))?.role;
   const values = { name: nameIn(world, actor), to: nameIn(world, to) };
   if (role?.type === 'leader' && role.heir === to) {
-    const because = say(areLinked(world, actor, to) ? 'because.handsOver' : 'because.noHeir', values);
+    const because = areLinked(world, actor, to) ? fact('because.handsOver', values) : say('because.noHeir', values);
     const staysTrue = (later: World<Raft>): boolean => {
       const then = contextOf(processOf(later, actor))?.role;
       return then?.type === 'leader' && then.heir !== null;
@@ -125,6 +125,6 @@ function handsOver(world: World<Raft>, actor: ProcessId, to: ProcessId): Partial
   }
   return {
     ...saying('keepsLeading', actor, values),
-    because: say(to === actor ? 'because.leadsAlready' : 'because.noVote', values),
+    because: fact(to === actor ? 'because.leadsAlready' : 'because.noVote', values),
   };
 }

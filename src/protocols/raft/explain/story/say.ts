@@ -1,13 +1,18 @@
 import type { Finding } from '../../../../engine/contract/describe';
+import type { StorySentence } from '../../../../engine/contract/story';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import type { Facts, RuleId } from '../../../../engine/kernel/protocol';
 import type { Sentence } from '../../../../engine/kernel/sentence';
 import type { World } from '../../../../engine/kernel/world';
+import { proved } from '../../../shared/proved';
 import { claim, news } from '../../../shared/story';
 import type { Raft } from '../../model/state';
 import type { Claim, ClaimKind } from './kinds';
 
 export const say = (id: string, values: Facts = {}): Sentence => ({ id: `raft.story.${id}`, values });
+
+/** A text that stays true after a broken assumption. */
+export const fact = (id: string, values: Facts = {}): StorySentence => proved(say(id, values));
 
 /** The part of a claim that says what has happened. */
 export const saying = (

@@ -12,7 +12,7 @@ import { contextOf } from '../cluster';
 import { entryName, shortened } from './entry-name';
 import { type Event, unlessOff } from './event';
 import type { Claim } from './kinds';
-import { claimOf, say } from './say';
+import { claimOf, fact, say } from './say';
 
 /** What a server has under the key that a command writes, such as `x = 2`. `none` if that does not fit into a reason. */
 export function dataAfter(world: World<Raft>, id: ProcessId, command: Command | RaftRequest | undefined): string {
@@ -42,7 +42,7 @@ export function sessionClaim(
         actor,
         { ...values, ...entryName(command, 0), index, term: null },
         {
-          ...{ ...more, because: say('because.repeats', { ...values, data: dataAfter(world, actor, command) }) },
+          ...{ ...more, because: fact('because.repeats', { ...values, data: dataAfter(world, actor, command) }) },
         },
       )
     : claimOf('expired', actor, values, {
@@ -67,5 +67,5 @@ export function whyNumbered({ requests, setup }: World<Raft>, { client, number }
   );
   const isUnanswered = tries.length > 1 && tries.every(({ outcome }) => outcome?.type !== 'answered');
   const values = { client: clientName(client), number };
-  return isUnanswered ? unusual(say('because.again', values)) : unlessOff({ setup }, 'numbered', values);
+  return isUnanswered ? unusual(fact('because.again', values)) : unlessOff({ setup }, 'numbered', values);
 }

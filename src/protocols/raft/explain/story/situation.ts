@@ -7,6 +7,7 @@ import { oncePer } from '../../../../engine/kernel/once-per';
 import type { Sentence } from '../../../../engine/kernel/sentence';
 import { hasCutLink, isRunning, nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { unusual } from '../../../shared/key-sentences';
+import { statedAs } from '../../../shared/proved';
 import { majority } from '../../../shared/quorum';
 import { about, ifDies } from '../../../shared/story';
 import { sendersTo } from '../../../shared/upcoming';
@@ -16,7 +17,7 @@ import type { RaftMessage } from '../../model/messages';
 import type { Raft, Read } from '../../model/state';
 import { contextOf, isOpen, leaders, membersOf, type Server, stateOf, termOf, wouldVote } from '../cluster';
 import { entryName } from './entry-name';
-import { unlessOff } from './event';
+import { factUnlessOff } from './event';
 import { isForced, twoClusters } from './forced-list';
 import { ifErased } from './if-erased';
 import type { Claim } from './kinds';
@@ -36,7 +37,7 @@ import {
   reachesMajority,
 } from './overview';
 import { votedCause } from './refusal-causes';
-import { amongVoters, claimOf, fixedTimeout, say } from './say';
+import { amongVoters, claimOf, fact, fixedTimeout, say } from './say';
 import { isTooSlow } from './timeouts';
 import { isListDue, showsLists, whomMissed } from './two-lists';
 
@@ -83,12 +84,12 @@ export function tooFew(world: World<Raft>): Claim | null {
 export function whyMajority(world: World<Raft>, members: Members): Sentence {
   const { voters, outgoing } = members;
   const values = { count: voters.length, need: majority(voters.length) };
-  if (outgoing.length === 0) return say('because.majority', { ...values, ...amongVoters(world.processes, voters) });
+  if (outgoing.length === 0) return fact('because.majority', { ...values, ...amongVoters(world.processes, voters) });
   const old = { oldCount: outgoing.length, oldNeed: majority(outgoing.length) };
   const names = world.processes.flatMap(({ id }) => (isVoter(members, id) ? nameIn(world, id) : []));
   return names.length > 1 && values.need === values.count && old.oldNeed === old.oldCount
-    ? unusual(say('because.jointNeedsAll', { others: names.slice(0, -1), last: names.at(-1) ?? '' }))
-    : unusual(say('because.jointNeeds', { ...values, ...old }));
+    ? unusual(fact('because.jointNeedsAll', { others: names.slice(0, -1), last: names.at(-1) ?? '' }))
+    : unusual(fact('because.jointNeeds', { ...values, ...old }));
 }
 
 /** An old leader does not answer reads, because it cannot confirm that it still leads. */
@@ -104,7 +105,7 @@ function unansweredRead(world: World<Raft>): Claim | null {
     waiting.id,
     { name: nameIn(world, waiting.id) },
     {
-      ...{ because: unlessOff(world, 'unansweredRead'), about: about(waiting.id), next: remedy(world) },
+      ...{ because: factUnlessOff(world, 'unansweredRead'), about: about(waiting.id), next: remedy(world) },
     },
   );
 }
@@ -148,8 +149,8 @@ export function whyCutOff(world: World<Raft>, id: ProcessId): Sentence {
   const { voters, outgoing } = members;
   if (outgoing.length > 0) return whyMajority(world, members);
   return voters.includes(id)
-    ? say('because.cutOff', { have: reachedBy(world, id).length, count: voters.length })
-    : unusual(say('because.cutOffWithoutVote'));
+    ? fact('because.cutOff', { have: reachedBy(world, id).length, count: voters.length })
+    : unusual(fact('because.cutOffWithoutVote'));
 }
 
 /** Why the election of a server fails, or any election. Null if it can win. */
@@ -158,13 +159,13 @@ export function whyVain(world: World<Raft>, id: ProcessId | null): Sentence | nu
   const isVoteDue = (server: Server): boolean =>
     sendersTo(world, server.id, (message) => message.type === 'Vote' && message.granted).length > 0;
   if (world.setup.rulesOff.includes('votes-of-this-term') && world.processes.some(isVoteDue)) return null;
-  if (id !== null && isDeaf(world, id)) return unusual(say('because.deaf', { who: 'it' }));
+  if (id !== null && isDeaf(world, id)) return unusual(fact('because.deaf', { who: 'it' }));
   const isDeafVoter = (server: Server): boolean =>
     isVoter(membersOf(world, server.id), server.id) && isDeaf(world, server.id);
   if (!canAnyWin(world) && !isListDue(world))
-    return unusual(say(world.processes.some(isDeafVoter) ? 'because.deaf' : 'because.vain', { who: 'nobody' }));
+    return unusual(fact(world.processes.some(isDeafVoter) ? 'because.deaf' : 'because.vain', { who: 'nobody' }));
   if (id === null || reachesMajority(world, id)) return null;
-  return unusual(showsLists(world) ? whomMissed(world, id) : say('because.vain', { who: 'it' }));
+  return unusual(showsLists(world) ? whomMissed(world, id) : fact('because.vain', { who: 'it' }));
 }
 
 /** The value for the election of a server, or any election, that fails only because too few voters are in reach. */
@@ -178,7 +179,7 @@ export function futility(world: World<Raft>, id: ProcessId | null): { readonly i
 }
 
 export const vacant = (world: World<Raft>): Claim =>
-  claimOf('vacant', null, futility(world, null), { because: whyVain(world, null) ?? say('because.vacant') });
+  claimOf('vacant', null, futility(world, null), { because: whyVain(world, null) ?? fact('because.vacant') });
 
 function noSide(world: World<Raft>): Claim | null {
   const { leader, members } = overviewOf(world);
@@ -218,7 +219,7 @@ export function split(world: World<Raft>): Claim | null {
   // If too few servers have voted at all, the votes are not split. Then messages were lost.
   const voted = count(({ disk: { stable } }) => stable.term === term && stable.votedFor !== null);
   if (!isTooOld && voted < need) return null;
-  return claimOf(
+  const told = claimOf(
     isTooOld ? 'tooOld' : 'split',
     null,
     isTooOld ? { count: newer, ...amongVoters(world.processes, voters) } : { term },
@@ -230,6 +231,8 @@ export function split(world: World<Raft>): Claim | null {
       cause: isTooOld ? undefined : rivals[0] && votedCause(world, rivals[0].id),
     },
   );
+  // A candidate can count a vote that no disk has.
+  return isTooOld ? told : statedAs(null, told);
 }
 
 /** Whether a server has voted for another one in a term, or still can. A candidate asks only once. */
@@ -264,7 +267,10 @@ export function oldEntry(world: World<Raft>): Claim | null {
   if (!areEnough(members, have)) return null;
   const isSafe = index < lastIndex(log) && areEnough(members, disksWith(world, log, index + 1));
   const waits = whyEntryWaits(world, leader.id) !== null;
-  const because = say(`because.${isSafe ? 'oldEntrySafe' : waits ? 'noOp.oldEntry' : 'oldEntry'}`, { term, now });
+  const because =
+    isSafe || waits
+      ? say(isSafe ? 'because.oldEntrySafe' : 'because.noOp.oldEntry', { term, now })
+      : fact('because.oldEntry', { term, now });
   const entry = { position: index, ...entryName(entryAt(log, index)?.command, term) };
   return claimOf(
     'oldEntry',

@@ -10,7 +10,7 @@ import { entryName } from './entry-name';
 import type { Event } from './event';
 import type { Claim } from './kinds';
 import { overviewOf, reachesMajority } from './overview';
-import { claimOf, say } from './say';
+import { claimOf, fact } from './say';
 
 /** Whether a follower's disk has finished a write, which lets its answer to the leader leave. */
 export const answersAfterSave = (step: Step<Raft>): boolean =>
@@ -28,5 +28,5 @@ export function toldStored({ world, actor }: Event, newsBefore: () => Claim | un
   const before = newsBefore();
   if (before?.kind !== 'act.request' || before.because?.isUnusual || !reachesMajority(world, leader.id)) return null;
   const values = { name: nameIn(world, actor), ...entryName(command, term) };
-  return claimOf('stores', actor, values, { because: say('because.stores'), about: about(actor, leader.id) });
+  return claimOf('stores', actor, values, { because: fact('because.stores'), about: about(actor, leader.id) });
 }

@@ -1,11 +1,5 @@
-import {
-  type Coloured,
-  eraColours,
-  type LogRow,
-  type Place,
-  type Story,
-  usualColour,
-} from '../../../../engine/contract/story';
+import { eraColours, usualColour } from '../../../../engine/contract/era-colours';
+import type { Coloured, LogRow, Place, Story } from '../../../../engine/contract/story';
 import { oncePer } from '../../../../engine/kernel/once-per';
 import { at, lowerBound } from '../../../../engine/kernel/vector';
 import type { World } from '../../../../engine/kernel/world';

@@ -12,7 +12,7 @@ import { contextOf, membersOf, stateOf } from '../cluster';
 import type { Event } from './event';
 import type { Claim } from './kinds';
 import { isUp, reachedBy } from './overview';
-import { claimOf, say } from './say';
+import { claimOf, fact } from './say';
 
 /** A card has room for so many names. */
 const mostNames = 3;
@@ -53,15 +53,15 @@ export function toldList({ past, step, world, actor }: Event): Claim | null {
       { name, from },
       {
         ...more,
-        because: say('because.refusesList', { name, old, term }),
+        because: fact('because.refusesList', { name, old, term }),
       },
     );
   if (names.join() === voterNames(worldAt(past, step.index - 1), actor).join()) return null;
   const lacking = world.processes.filter(({ id }) => voterNames(world, id).join() !== names.join());
   const because =
     showsLists(world) && lacking.length > 0
-      ? say('because.lackList', { name, count: lacking.length, names: lacking.map(({ id }) => nameIn(world, id)) })
-      : say('because.listed', { name, names });
+      ? fact('because.lackList', { name, count: lacking.length, names: lacking.map(({ id }) => nameIn(world, id)) })
+      : fact('because.listed', { name, names });
   return claimOf('getsList', actor, { name, from }, { ...more, because });
 }
 
@@ -76,7 +76,7 @@ export function toldListVote({ world, actor }: Event, candidate: ProcessId, term
     actor,
     { voter: nameIn(world, actor), name, term },
     {
-      ...{ because: say('because.listed', { name, names }), about: about(actor, candidate), isKey: true },
+      ...{ because: fact('because.listed', { name, names }), about: about(actor, candidate), isKey: true },
     },
   );
 }
@@ -85,5 +85,5 @@ export function toldListVote({ world, actor }: Event, candidate: ProcessId, term
 export function whomMissed(world: World<Raft>, id: ProcessId): Sentence {
   const reached = reachedBy(world, id).map((each) => nameIn(world, each));
   const names = voterNames(world, id);
-  return say('because.misses', { names, missed: names.filter((each) => !reached.includes(each)) });
+  return fact('because.misses', { names, missed: names.filter((each) => !reached.includes(each)) });
 }

@@ -93,7 +93,7 @@ describe('the story of a Raft run', () => {
     const both = ['S1', 'S2'].map((name) => `timer ${name} electionTimeout in 1ms`).join('\n');
     const trace = runOf(`---\nprotocol: raft\nseed: 2\n---\nrun settled\ncrash leader\n${both}\nrun 50ms`);
     const { says } = toArray(tell(trace, story).scenes).at(-1)?.claim ?? {};
-    expect(says).toEqual({ id: 'raft.story.claim.split', values: { term: 2 } });
+    expect(says).toEqual({ id: 'raft.story.claim.split', values: { term: 2 }, statedId: null });
   });
 
   it('does not say that the votes are split if a candidate has not heard of the newest members', () => {
@@ -208,7 +208,7 @@ describe('the story of a Raft run', () => {
     ['S1 set x 1', 'namesLeader', { leader: 'S5', state: 'up' }, undefined],
   ])('says what a client can expect: %s', (commands, id, values, isUnusual) => {
     const [said] = story.claims(runOf(`---\nprotocol: raft\n---\nrun settled\n${commands}`));
-    expect(said?.because).toEqual({ id: `raft.story.because.${id}`, values, isUnusual });
+    expect(said?.because).toEqual({ id: `raft.story.because.${id}`, values, isProved: true, isUnusual });
   });
 
   it.each([

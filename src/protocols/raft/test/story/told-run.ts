@@ -9,7 +9,6 @@ import { type Speech, silence, speak } from '../../../../engine/story/speech';
 import { withOnlyProved } from '../../../shared/faults/only-proved';
 import { wrongLabels } from '../../../shared/test/labels';
 import { impossibleIn } from '../../../shared/test/what-if';
-import { proved } from '../../explain/story/proved';
 import { tooFew } from '../../explain/story/situation';
 import { story as usual } from '../../explain/story/story';
 import { termAt } from '../../model/log';
@@ -27,7 +26,7 @@ import { oneWayTruths } from './one-way-truths';
 import { sessionTruths } from './session-truths';
 import { firstTruths, lastingTruths } from './truths';
 
-const story = withOnlyProved(usual, proved);
+const story = withOnlyProved(usual);
 
 /** A run that was told up to its end. */
 export interface Told {

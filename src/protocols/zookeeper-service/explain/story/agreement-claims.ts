@@ -10,7 +10,7 @@ import { whyNobodyCanLead } from '../../../zookeeper/explain/story/election-clai
 import { failedJoin, whyStillOutside } from '../../../zookeeper/explain/story/join-claims';
 import type { Claim as AgreementClaim } from '../../../zookeeper/explain/story/kinds';
 import { overviewOf } from '../../../zookeeper/explain/story/overview';
-import { claimOf, say } from '../../../zookeeper/explain/story/say';
+import { claimOf, fact, factClaim } from '../../../zookeeper/explain/story/say';
 import { cuts, syncClaims } from '../../../zookeeper/explain/story/sync-claims';
 import { bannedClaim, strandedClaim } from '../../../zookeeper/explain/story/write-claims';
 import type { ZooKeeper } from '../../../zookeeper/model/state';
@@ -54,7 +54,7 @@ const factsOf = ({ step }: Event, rule: string): Facts | undefined =>
 
 const exit = ({ step, world, actor }: Event): AgreementClaim | null =>
   step.effects.some(({ type }) => type === 'exit')
-    ? claimOf('exits', actor, { name: nameIn(world, actor) }, { about: about(actor) })
+    ? factClaim('exits', actor, { name: nameIn(world, actor) }, { about: about(actor) })
     : null;
 
 /** An elected server gives up before it has served. */
@@ -66,7 +66,7 @@ function stepDown(event: Event): AgreementClaim | null {
     'stepsDown',
     actor,
     { name: nameIn(world, actor) },
-    { because: say(`because.left.${reason}`), about: about(actor) },
+    { because: fact(`because.left.${reason}`), about: about(actor) },
   );
 }
 

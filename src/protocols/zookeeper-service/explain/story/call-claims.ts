@@ -6,6 +6,7 @@ import { actorOf } from '../../../../engine/kernel/run';
 import { at } from '../../../../engine/kernel/vector';
 import { nameIn, processOf } from '../../../../engine/kernel/world';
 import { unusual } from '../../../shared/key-sentences';
+import { provedIf } from '../../../shared/proved';
 import { about } from '../../../shared/story';
 import type { Words } from '../../../shared/words';
 import { shortZxid } from '../../../zookeeper/model/zxid';
@@ -29,11 +30,11 @@ import {
   withoutZeros,
 } from '../overview';
 import { inVainClaim, linesUpWithOthers, startedTogether } from './crowds';
-import { clientIn, type Event, lastBefore, reaches, told } from './event';
+import { clientIn, type Event, lastBefore, reaches, told, toldFact } from './event';
 import { fenceClaim } from './fencing';
 import type { Claim } from './kinds';
 import { blockedLineClaim, freeLockClaim, robbedHolder } from './lock-claims';
-import { failure, recipeIn, say } from './say';
+import { fact, failure, recipeIn, say } from './say';
 import { firedWatch, usedUpWatch } from './watch-claims';
 
 const shortValue = (value: unknown): string => clipped(withoutZeros(String(value ?? '')), 10);
@@ -57,26 +58,26 @@ export function requestClaim(event: Event, words: readonly string[]): Claim | nu
     const [first = event.actor, ...others] = startedTogether(event, words);
     // With the name of the first client, this claim replaces those before it.
     const values = { recipe, called: clipped(name, 12), name: nameIn(event.world, first), count: others.length + 1 };
-    return told(event, 'recipe', values, { ...more, actor: first, about: about(first, ...others) });
+    return toldFact(event, 'recipe', values, { ...more, actor: first, about: about(first, ...others) });
   }
   const asked = askedBy(words);
   const chapter = asked.watch || asked.type === 'addWatch' ? 'watches' : 'calls';
   const together = callsAtOnce(event);
   if (together.length > 1) {
     const terms = event.world.setup.rulesOff.length === 0 ? [say('term.fifo')] : [];
-    return told(event, 'calls', { kind: 'several', way: 'several', ...listed(together) }, { chapter, terms });
+    return toldFact(event, 'calls', { kind: 'several', way: 'several', ...listed(together) }, { chapter, terms });
   }
   const values = { ...withData(asked), verb: clipped(verb, 13), server: serverIn(event).server };
   const fence = fenceClaim(event, requestId(event.world.requests.length - 1));
   const way = wayOf(event, asked);
   const isUnusual = blockedWays.includes(way);
-  return fence ?? told(event, 'calls', { ...values, way, leader: serverIn(event).leader }, { chapter, isUnusual });
+  return fence ?? toldFact(event, 'calls', { ...values, way, leader: serverIn(event).leader }, { chapter, isUnusual });
 }
 
 /** Most answers to a four-letter word are many lines. A sentence has room only for a short word. */
 function wordClaim(event: Event, word: string): Claim {
   const output = event.step.effects.find((effect) => effect.type === 'reply')?.result.output ?? '';
-  return told(event, 'word', { word, answer: /^\w{1,4}$/.test(output) ? output : 'none' });
+  return toldFact(event, 'word', { word, answer: /^\w{1,4}$/.test(output) ? output : 'none' });
 }
 
 /** Names as much of several calls as a reason has room for. */
@@ -155,9 +156,9 @@ export function answerClaim(event: Event, id: RequestId, { error, value }: Servi
   const [verb = ''] = at(event.world.requests, id)?.request.words ?? [];
   const isClient = clientIn(event) !== null;
   if (isClient ? error === null : isWord(verb)) return null;
-  if (error === null) return told(event, 'direct', { value: shortValue(value) || 'OK' });
+  if (error === null) return toldFact(event, 'direct', { value: shortValue(value) || 'OK' });
   const own = verb === 'release' ? 'notHeld' : error === 'UNIMPLEMENTED' ? 'noCommand' : null;
-  const because = isClient && own !== null ? say(`because.${own}`) : failure(error);
+  const because = isClient && own !== null ? provedIf(own === 'notHeld', say(`because.${own}`)) : failure(error);
   return told(event, 'failed', { call: 'other', verb: clipped(verb, 13) }, { because });
 }
 
@@ -207,7 +208,7 @@ export function replyClaim(event: Event, facts: Facts): Claim | null {
       : (own ?? (isWrite ? 'write' : value ? 'answers' : 'other'));
   const way = how !== 'sync' || role !== 'leader' ? how : isStandalone(event.world.setup.config) ? 'other' : 'ownSync';
   const answer = clipped(withoutZeros(String(value)), 24);
-  const done = told(event, 'done', { ...values, kind: call, ...(asked && withData(asked)), way, answer });
+  const done = toldFact(event, 'done', { ...values, kind: call, ...(asked && withData(asked)), way, answer });
   const path = `${clientIn(event)?.options.chroot}${facts.path}`;
   const usedUp = call === 'setData' && request !== undefined ? usedUpWatch(event, path, request.at) : null;
   const because = call === 'delete' || call === 'deleteall' ? robbedHolder(event, path) : usedUp;
@@ -218,8 +219,8 @@ export function replyClaim(event: Event, facts: Facts): Claim | null {
 /** A call that was still waiting for a connection ends with the same error as one that was sent. */
 function unknownClaim(event: Event, values: Facts, asked: Asked | undefined): Claim {
   const wasSent = event.step.effects.some((each) => each.type === 'because' && each.rule === 'outcome-unknown');
-  const own = told(event, 'unknown', values, { isKey: true });
-  return asked?.isOneCall && !wasSent ? { ...own, because: unusual(say('because.neverSent')) } : own;
+  const own = toldFact(event, 'unknown', values, { isKey: true });
+  return asked?.isOneCall && !wasSent ? { ...own, because: unusual(fact('because.neverSent')) } : own;
 }
 
 function creation(event: Event, path: string): Claim | null {
@@ -235,7 +236,7 @@ function creation(event: Event, path: string): Claim | null {
     return told(event, 'createdOnce', { path: shortPath(path) }, { isKey: true });
   if (kind === 'queued' && linesUpWithOthers(event)) return null;
   const own = kind === 'persistent' && full !== path ? 'chroot' : kind;
-  return told(
+  return toldFact(
     event,
     'created',
     { path: shortPath(path), kind: own, full: clipped(full, 16) },
@@ -250,7 +251,7 @@ function readClaim(event: Event, values: Facts, isWatching: boolean): Claim {
   const isSet = error === null || call === 'exists' || call === 'listen';
   const watch = !isWatching ? 'none' : !isSet ? 'unset' : call === 'getChildren' ? 'children' : 'set';
   const kind = error !== null ? 'missing' : call === 'exists' ? call : found;
-  const read = told(
+  const read = toldFact(
     event,
     'reads',
     { ...values, value, kind, watch },

@@ -20,7 +20,7 @@ import { clipped, lastKnown, sessionOf, shortPath, withoutZeros } from '../overv
 import { failureClaim, mayShowFailure, withWhyOutside } from './agreement-claims';
 import { answerClaim, requestClaim } from './call-claims';
 import { withDirectRequests } from './direct-requests';
-import { type Event, told } from './event';
+import { type Event, told, toldFact } from './event';
 import type { Claim, ClaimKind } from './kinds';
 import {
   borrowedSituation,
@@ -32,7 +32,7 @@ import {
 } from './late-clients';
 import { unawareHolder } from './lock-claims';
 import { milestoneClaim } from './milestone-claims';
-import { say } from './say';
+import { fact, say } from './say';
 import { decisionClaim, isToldRule, leavingClaim, serverDeath } from './server-claims';
 import { hasExpired } from './session-claims';
 import { withSessionWrites } from './session-writes';
@@ -168,7 +168,7 @@ function actClaim(past: Past<Service>, act: Act<Service>, event: Event | null): 
   const process = processOf(event.world, event.actor);
   if (act.type === 'request' && process?.status === 'up') return requestClaim(event, act.request.words) ?? plain;
   if (act.type === 'request' && process?.kind === 'client')
-    return told(event, 'cannotCall', { kind: process.status === 'paused' ? 'paused' : 'down' });
+    return toldFact(event, 'cannotCall', { kind: process.status === 'paused' ? 'paused' : 'down' });
   if (act.type === 'crash' && process?.kind !== 'client') return serverDeath(event) ?? plain;
   if (act.type === 'start' && process?.kind === 'client') return joinClaim(event) ?? told(event, 'clientStarts', {});
   if (act.type === 'start') return plain && withWhyOutside(plain, past, act);
@@ -177,7 +177,7 @@ function actClaim(past: Past<Service>, act: Act<Service>, event: Event | null): 
   const client = lastKnown(process);
   const { state } = sessionOf(event.world, process);
   const isOpen = client !== null && !hasEnded(client) && (state === 'open' || state === 'frozen');
-  if (act.type === 'crash' && !isOpen) return plain && { ...plain, because: say('because.clientDies') };
+  if (act.type === 'crash' && !isOpen) return plain && { ...plain, because: fact('because.clientDies') };
   if (client === null || hasEnded(client) || state === 'none' || state === 'closed') return plain;
   if (state === 'expired' && !hasExpired(event, client.session)) return plain;
   if (act.type === 'resume')
@@ -188,6 +188,6 @@ function actClaim(past: Past<Service>, act: Act<Service>, event: Event | null): 
       { chapter: 'wakes' },
     );
   if (state === 'expired') return plain;
-  if (act.type === 'pause') return told(event, 'silent', {}, { chapter: 'silent', isKey: true });
-  return act.type === 'crash' || act.type === 'die' ? told(event, 'dies', {}, { chapter: 'dies' }) : plain;
+  if (act.type === 'pause') return toldFact(event, 'silent', {}, { chapter: 'silent', isKey: true });
+  return act.type === 'crash' || act.type === 'die' ? toldFact(event, 'dies', {}, { chapter: 'dies' }) : plain;
 }

@@ -12,7 +12,7 @@ import { linkAt, servingOf } from '../../model/server/turn';
 import { clientOf, clientsIn, serverOf } from '../../model/servers-only';
 import type { Service } from '../../model/state';
 import { areLinked, isServed, type Milestone, shortPath } from '../overview';
-import { type Event, lastBefore, told } from './event';
+import { type Event, lastBefore, told, toldFact } from './event';
 import type { Claim } from './kinds';
 import { recipeIn, type Shown, say } from './say';
 
@@ -99,7 +99,7 @@ export function waveClaim(event: Event, facts: Facts): Claim | null {
   if (crowd?.step !== event.step.index) return null;
   const { server, members, isHerd } = crowd;
   const values = { count: members.length, path: shortPath(String(facts.path)) };
-  return told(event, isHerd ? 'herd' : 'wave', values, { about: about(server, ...members), isKey: isHerd });
+  return toldFact(event, isHerd ? 'herd' : 'wave', values, { about: about(server, ...members), isKey: isHerd });
 }
 
 /** Whether `waveClaim` has told this event of the actor. */

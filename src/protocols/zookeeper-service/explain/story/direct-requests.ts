@@ -1,6 +1,6 @@
 import { processOf } from '../../../../engine/kernel/world';
 import { lostRequestsClaim } from '../../../zookeeper/explain/story/lost-requests';
-import { type Event, told } from './event';
+import { type Event, toldFact } from './event';
 import type { Claim } from './kinds';
 import { say } from './say';
 
@@ -13,6 +13,6 @@ export function withDirectRequests(event: Event, news: Claim | null): Claim | nu
   if (processOf(world, actor)?.kind === 'client') return news;
   const lost = lostRequestsClaim(step, world);
   if (lost !== null) return { ...lost, chapter: news?.chapter ?? null };
-  if (step.effects.some(({ type }) => type === 'abandon')) return told(event, 'directRefused', {});
+  if (step.effects.some(({ type }) => type === 'abandon')) return toldFact(event, 'directRefused', {});
   return news?.kind === 'act.request' ? { ...news, says: say('claim.act.request', news.says.values) } : news;
 }

@@ -5,6 +5,7 @@ import type { Step } from '../../../../engine/kernel/trace';
 import { at } from '../../../../engine/kernel/vector';
 import { nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { unusual } from '../../../shared/key-sentences';
+import { provedIf } from '../../../shared/proved';
 import { about, claim, news } from '../../../shared/story';
 import type { ClientContext } from '../../model/client/state';
 import { clientOf } from '../../model/servers-only';
@@ -25,6 +26,8 @@ interface More extends Partial<Omit<Claim, 'chapter'>> {
   readonly chapter?: string;
   /** Whether the reason tells a surprise. */
   readonly isUnusual?: boolean;
+  /** Whether the reason of the same name stays true after a broken assumption. */
+  readonly isProved?: boolean;
 }
 
 /** Neighbours with the same title are one chapter, so a title has only the values that it shows. */
@@ -35,10 +38,10 @@ export function told(
   { world, actor }: Event,
   id: ClaimKind,
   own: Facts,
-  { chapter, isUnusual, ...more }: More = {},
+  { chapter, isUnusual, isProved = false, ...more }: More = {},
 ): Claim {
   const values = { name: nameIn(world, actor), ...own };
-  const because = say(`because.${id}`, values);
+  const because = provedIf(isProved, say(`because.${id}`, values));
   return claim(id, say(`claim.${id}`, values), news, {
     actor,
     ...{ because: isUnusual ? unusual(because) : because, about: about(actor), ...more },
@@ -46,6 +49,9 @@ export function told(
       chapter === undefined ? null : say(`chapter.${chapter}`, nameless.includes(chapter) ? {} : { name: values.name }),
   });
 }
+
+/** The same, if that reason is proved. */
+export const toldFact: typeof told = (event, id, own, more) => told(event, id, own, { ...more, isProved: true });
 
 export const clientIn = ({ world, actor }: Event): ClientContext | null => clientOf(processOf(world, actor));
 

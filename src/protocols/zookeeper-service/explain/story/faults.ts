@@ -5,7 +5,6 @@ import { serversIn } from '../../model/servers-only';
 import type { Service } from '../../model/state';
 import { ensemblePast } from './ensemble-past';
 import { isReadOnly } from './place';
-import { proved } from './proved';
 
 /** The servers have the same timers as without clients. The story of a client explains its session itself. */
 const ofEnsemble = ofServers.timeouts as unknown as Timeouts<Service>;
@@ -16,7 +15,7 @@ const timeouts: Timeouts<Service> = {
 };
 
 export const faults: Faults<Service> = {
-  proved, // A read-only server goes on without a quorum.
+  // A read-only server goes on without a quorum.
   waitIn: (world) => (world.processes.some(isReadOnly) ? null : ofServers.waitIn(serversIn(world))),
   timeouts,
   explains: ofServers.explains ?? [],

@@ -8,7 +8,7 @@ import type { Answer, Call } from '../../model/calls';
 import { readCommand } from '../../model/shell/commands';
 import type { Service } from '../../model/state';
 import { shortPath } from '../overview';
-import { type Event, told } from './event';
+import { type Event, toldFact } from './event';
 import type { Claim } from './kinds';
 import { say } from './say';
 
@@ -58,7 +58,7 @@ export function fenceClaim(event: Event, id: RequestId): Claim | null {
   const fence = asked && fenceIn(event.world, event.past.milestones, asked);
   if (!fence) return null;
   const tell = (kind: string): Claim =>
-    told(
+    toldFact(
       event,
       kind === 'checks' ? 'fences' : 'fenced',
       { ...fence.values, kind },

@@ -9,7 +9,7 @@ import {
 import type { Service } from '../../model/state';
 import type { ClaimKind } from './kinds';
 import { hasOnlyLateClients } from './late-clients';
-import { say } from './say';
+import { fact, say } from './say';
 
 /** What shows while a run plays. The servers have the same lines as without clients. */
 export const keySentences = (setup: Setup<Service>): KeySentences<ClaimKind | 'restored'> => ({
@@ -22,7 +22,7 @@ export const keySentences = (setup: Setup<Service>): KeySentences<ClaimKind | 'r
 });
 
 /** A story that began with clients has no claim about a server between its start and its service. */
-const joining: KeySentence<ClaimKind> = { says: ({ says }) => say('line.joining', says.values) };
+const joining: KeySentence<ClaimKind> = { says: ({ says }) => fact('line.joining', says.values) };
 
 /** Only the reason for the write of a session names a client. */
 const broadcast: KeySentence<ClaimKind | 'restored'> = {
@@ -30,7 +30,7 @@ const broadcast: KeySentence<ClaimKind | 'restored'> = {
   says: (claim) =>
     claim.because?.values.client === undefined
       ? (awaitsAcks.says?.(claim) ?? null)
-      : say('line.sessionWrite', { ...claim.says.values, ...claim.because.values }),
+      : fact('line.sessionWrite', { ...claim.says.values, ...claim.because.values }),
 };
 
 /** The reasons of other answers, such as `reads` and `failed`, are a part of the result. */

@@ -15,7 +15,7 @@ import { plainRequest } from '../joining/plain-requests';
 import { ensemblePast } from './ensemble-past';
 import { clientIn, type Event, told } from './event';
 import type { Claim, ClaimKind } from './kinds';
-import { say } from './say';
+import { fact, say } from './say';
 import { withSessionWrites } from './session-writes';
 
 // A cluster that began without clients keeps the story that it had. Once a client has joined, that story still tells how the
@@ -117,6 +117,6 @@ export function joinClaim(event: Event): Claim | null {
   const server = options?.start === 'later' && !options.shuffle ? options.servers[0] : undefined;
   if (server === undefined || processOf(world, actor)?.incarnation !== 1) return null;
   const values = { name: nameIn(world, actor), server: nameIn(world, server) };
-  const sentences = { says: say('claim.clientJoins', values), because: say('because.clientJoins') };
+  const sentences = { says: say('claim.clientJoins', values), because: fact('because.clientJoins') };
   return { ...told(event, 'clientStarts', {}, { chapter: 'opening', about: about(actor, server) }), ...sentences };
 }

@@ -6,9 +6,9 @@ import { findNode } from '../../../zookeeper/model/data/data-tree';
 import { clientOf, clientsIn } from '../../model/servers-only';
 import type { Service } from '../../model/state';
 import { clipped, hasLost, ownerOf, sessionOf, shortPath, tellerIn } from '../overview';
-import { clientIn, type Event, told } from './event';
+import { clientIn, type Event, told, toldFact } from './event';
 import type { Claim } from './kinds';
-import { recipeIn, say } from './say';
+import { fact, recipeIn, say } from './say';
 
 /** The actor has deleted its node of a lock. If the next node has no client, nothing happens for a long time. */
 export function blockedLineClaim(event: Event): Claim | null {
@@ -33,7 +33,7 @@ export function freeLockClaim(event: Event): Claim | null {
   if (!program || !recipeIn(world, program.name).endsWith('lock') || tree === undefined) return null;
   const lock = findNode(tree, `${options?.chroot}${program.variables.path}`);
   const isWanted = clientsIn(world).some((each) => clientOf(each)?.program?.shows?.key === 'waits');
-  return !lock || isWanted || [...mapEntries(lock.children)].length > 0 ? null : told(event, 'lockFree', {});
+  return !lock || isWanted || [...mapEntries(lock.children)].length > 0 ? null : toldFact(event, 'lockFree', {});
 }
 
 /** A user has deleted a path. Null if no holder has lost its node there. */
@@ -44,7 +44,7 @@ export function robbedHolder({ world }: Event, path: string): Sentence | null {
     const isThere = program?.holds && (deleted.startsWith(held) || held.startsWith(deleted));
     return isThere && sessionOf(world, each).state === 'open' && hasLost(world, each);
   });
-  return robbed === undefined ? null : say('because.robbed', { other: nameIn(world, robbed.id) });
+  return robbed === undefined ? null : fact('because.robbed', { other: nameIn(world, robbed.id) });
 }
 
 /** Of the holders of one lock, one has lost its node although its session is open. */

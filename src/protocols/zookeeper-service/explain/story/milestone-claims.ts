@@ -10,10 +10,10 @@ import { clientOf, clientsIn } from '../../model/servers-only';
 import { areLinked, clipped, hasLost, serves, sessionOf, shortPath, tellerIn } from '../overview';
 import { replyClaim } from './call-claims';
 import { waveClaim, withPeers } from './crowds';
-import { clientIn, type Event, lastBefore, told } from './event';
+import { clientIn, type Event, lastBefore, told, toldFact } from './event';
 import type { Claim } from './kinds';
 import { whatIf } from './offer';
-import { recipeIn, say, secondsOf, shown } from './say';
+import { fact, recipeIn, say, secondsOf, shown } from './say';
 import { ensembleClaim } from './server-claims';
 import { disconnectionClaim, learntClaim, sessionEndClaim } from './session-claims';
 import { eventClaim, missedWhileAway } from './watch-claims';
@@ -34,7 +34,7 @@ export function milestoneClaim(event: Event, milestone: string, facts: Facts): C
       return learntClaim(event, facts);
     case 'authFailed':
     case 'readOnly':
-      return told(event, milestone, {});
+      return toldFact(event, milestone, {});
     case 'replied':
       return replyClaim(event, facts);
     case 'watchFired':
@@ -46,13 +46,13 @@ export function milestoneClaim(event: Event, milestone: string, facts: Facts): C
     case 'shows':
       return showClaim(event, facts);
     case 'released':
-      return facts.how === 'lost' ? null : told(event, 'released', { ...facts, path }, { chapter: 'released' });
+      return facts.how === 'lost' ? null : toldFact(event, 'released', { ...facts, path }, { chapter: 'released' });
     case 'ended':
-      return facts.reason === 'done' || facts.reason === 'session' ? null : told(event, 'ended', facts);
+      return facts.reason === 'done' || facts.reason === 'session' ? null : toldFact(event, 'ended', facts);
     case 'missed':
     case 'znodeReaped':
     case 'snapshotTaken':
-      return told(
+      return (milestone === 'znodeReaped' ? toldFact : told)(
         event,
         milestone,
         { ...facts, path, value: clipped(String(facts.value), 10) },
@@ -68,15 +68,15 @@ function connection(event: Event, { kind, server, timeout }: Facts): Claim | nul
   const values = { server: nameIn(world, Number(server)), seconds: secondsOf(Number(timeout)) };
   const because = kind === 'again' ? missedWhileAway(event) : null;
   if (because !== null) return told(event, 'connected.again', values, { because: unusual(because), isKey: true });
-  if (kind !== 'new') return told(event, kind === 'again' ? 'connected.again' : 'connected.readOnly', values);
+  if (kind !== 'new') return toldFact(event, kind === 'again' ? 'connected.again' : 'connected.readOnly', values);
   const clients = clientsIn(world)
     .filter(({ incarnation }) => incarnation > 0)
     .map(clientOf);
   const count = clients.filter((client) => client?.session != null).length;
   // Of many clients that start together, only the first and the last one get a sentence.
   if (past.interventions.length === 0 && clients.length > 2 && count > 1)
-    return count === clients.length ? told(event, 'connected.all', { count }) : null;
-  return told(event, 'connected.new', values, { terms: [say('term.session')] });
+    return count === clients.length ? toldFact(event, 'connected.all', { count }) : null;
+  return toldFact(event, 'connected.new', values, { terms: [say('term.session')] });
 }
 
 /** A client keeps trying, so only the first refusal by each server is news. */
@@ -89,7 +89,7 @@ function refusal(event: Event, facts: Facts): Claim | null {
   );
   if (reason === 'notServing') return null;
   if (last?.milestone === 'clientRefused') return reason === 'behind' ? refusedAgain(event, facts) : null;
-  return told(
+  return toldFact(
     event,
     'refused',
     { ...facts, client: nameIn(event.world, Number(client)) },
@@ -109,7 +109,7 @@ function refusedAgain(event: Event, { client, seen = null }: Facts): Claim | nul
     .map(({ process }) => process);
   if (refusers.length !== new Set(refusers).size + 1) return null;
   const actor = Number(client) as ProcessId;
-  return told({ ...event, actor }, 'refusedAgain', { seen }, { isKey: true });
+  return toldFact({ ...event, actor }, 'refusedAgain', { seen }, { isKey: true });
 }
 
 function showClaim(event: Event, facts: Facts): Claim | null {
@@ -119,7 +119,8 @@ function showClaim(event: Event, facts: Facts): Claim | null {
   if (key === 'calls') return directCall(event, value);
   const more = key === 'waits' ? { chapter: 'waits' } : {};
   const isEmpty = facts.value === '';
-  const own = told(event, `shows.${key}`, { value, isEmpty, recipe }, more);
+  const isProved = ['waits', 'follows', 'standsBy', 'counts', 'passed', 'reads', 'own'].includes(key);
+  const own = told(event, `shows.${key}`, { value, isEmpty, recipe }, { ...more, isProved });
   return key === 'sees' && isEmpty ? own : withPeers(event, { key, value }, own);
 }
 
@@ -150,7 +151,7 @@ function holdClaim(event: Event, { kind = null, lock, recipe }: Facts, path: str
   const { world, actor } = event;
   const self = processOf(world, actor);
   // The answer can have waited in the network, or in a paused client.
-  if (self !== undefined && hasLost(world, self)) return told(event, 'holdsTooLate', { kind }, { isKey: true });
+  if (self !== undefined && hasLost(world, self)) return toldFact(event, 'holdsTooLate', { kind }, { isKey: true });
   const full = `${clientIn(event)?.options.chroot}${lock}`;
   const rival = clientsIn(world).find((each) => {
     const { options, program } = clientOf(each) ?? {};
@@ -168,7 +169,7 @@ function holdClaim(event: Event, { kind = null, lock, recipe }: Facts, path: str
   return {
     ...own,
     because: unusual(
-      say(sessionOf(world, rival).state === 'expired' ? 'because.believes' : 'because.robbed', { other }),
+      fact(sessionOf(world, rival).state === 'expired' ? 'because.believes' : 'because.robbed', { other }),
     ),
     next: rival.status === 'paused' ? whatIf('wakes', other, 'resume') : null,
   };

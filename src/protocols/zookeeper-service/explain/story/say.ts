@@ -1,12 +1,17 @@
+import type { StorySentence } from '../../../../engine/contract/story';
 import type { Facts } from '../../../../engine/kernel/protocol';
 import type { Sentence } from '../../../../engine/kernel/sentence';
 import type { World } from '../../../../engine/kernel/world';
+import { proved } from '../../../shared/proved';
 import type { Running } from '../../model/recipes/program';
 import type { Service } from '../../model/state';
 import { clipped, shortPath, withoutZeros } from '../overview';
 
 /** A text about clients. */
 export const say = (id: string, values: Facts = {}): Sentence => ({ id: `zookeeper.service.${id}`, values });
+
+/** A text that stays true after a broken assumption. */
+export const fact = (id: string, values: Facts = {}): StorySentence => proved(say(id, values));
 
 /** What the built-in recipes show. The page translates these, and prints anything else as it is. */
 const knownKeys = [
@@ -57,4 +62,4 @@ const explainedErrors = [
 
 /** An error, and what it means. */
 export const failure = (error: string): Sentence =>
-  say('because.failed', { error, meaning: explainedErrors.includes(error) ? error : 'other' });
+  fact('because.failed', { error, meaning: explainedErrors.includes(error) ? error : 'other' });

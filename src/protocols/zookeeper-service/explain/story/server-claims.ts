@@ -9,7 +9,7 @@ import { clientOf, clientsIn, serverOf } from '../../model/servers-only';
 import { isStandalone } from '../../model/tree/members';
 import { type Milestone, serves, shortPath, tellerIn } from '../overview';
 import { electionCause } from './election-cause';
-import { type Event, lastBefore, told } from './event';
+import { type Event, lastBefore, told, toldFact } from './event';
 import type { Claim } from './kinds';
 import { withOpenExpiries } from './session-claims';
 
@@ -23,7 +23,7 @@ export function ensembleClaim(event: Event, milestone: string, facts: Facts): Cl
     const isFirst = lastBefore(event, (each) => each.milestone === 'serving') === undefined;
     const { config } = world.setup;
     const kind = isStandalone(config) ? 'alone' : config.features.leaderServes ? 'quorum' : 'followers';
-    const serving = told(
+    const serving = toldFact(
       event,
       'serving',
       { count, kind },
@@ -35,7 +35,7 @@ export function ensembleClaim(event: Event, milestone: string, facts: Facts): Cl
     const known = lastBefore(event, (each) => each.milestone === milestone && each.facts.zxid === facts.zxid);
     return known
       ? null
-      : told(
+      : toldFact(
           event,
           milestone,
           { count: [facts.voters].flat().length, both: obeys(world.setup, 'reconfig-needs-both') },
@@ -46,7 +46,7 @@ export function ensembleClaim(event: Event, milestone: string, facts: Facts): Cl
     // Servers that join a new leader belong to its claim.
     const since = lastBefore(event, (each) => each.milestone === 'serving')?.at ?? world.now;
     const looked = lastBefore(event, isOwn(['leaderElected']))?.at ?? 0;
-    return looked > since && event.past.interventions.length > 0 ? told(event, 'rejoins', {}) : null;
+    return looked > since && event.past.interventions.length > 0 ? toldFact(event, 'rejoins', {}) : null;
   }
   if (milestone !== 'leaderLost' && milestone !== 'quorumLost') return null;
   // A server that keeps failing to join has no clients to lose.
@@ -57,7 +57,7 @@ export function ensembleClaim(event: Event, milestone: string, facts: Facts): Cl
   const hasServed = isNews && serves(processOf(worldAt(event.past, event.step.index - 1), actor));
   const leader = facts.leader === undefined ? null : nameIn(world, Number(facts.leader));
   const isUnusual = milestone === 'quorumLost' && facts.reason !== 'quorumLost';
-  return hasServed ? told(event, milestone, { reason: facts.reason ?? null, leader }, { isUnusual }) : null;
+  return hasServed ? toldFact(event, milestone, { reason: facts.reason ?? null, leader }, { isUnusual }) : null;
 }
 
 /** A server disconnects its clients before it waits for its disk, and reaches its milestone only after that. */
@@ -88,7 +88,7 @@ export function serverDeath(event: Event): Claim | null {
   const values = { kind: hadLed ? 'leader' : 'other', effect: effect ?? null };
   return effect === undefined
     ? null
-    : told(event, 'serverDies', values, { chapter: 'dies', isUnusual: effects.tooFew });
+    : toldFact(event, 'serverDies', values, { chapter: 'dies', isUnusual: effects.tooFew });
 }
 
 /** The decisions of which a client learns nothing, or only an error. */
@@ -98,7 +98,7 @@ type ToldRule = (typeof toldRules)[number];
 export const isToldRule = (rule: string): rule is ToldRule => toldRules.some((each) => each === rule);
 
 export const decisionClaim = (event: Event, rule: ToldRule, facts: Facts): Claim =>
-  told(
+  (rule === 'packet-too-large' || rule === 'watch-not-allowed' ? toldFact : told)(
     event,
     rule,
     {

@@ -12,7 +12,7 @@ import { hasEnded } from '../../model/client/state';
 import { servingOf } from '../../model/server/turn';
 import { clientsIn, serverOf, serversIn } from '../../model/servers-only';
 import { canCommit, clipped, ownerOf, placeOfSession, sessionOf, shortPath } from '../overview';
-import { clientIn, type Event, lastBefore, told } from './event';
+import { clientIn, type Event, lastBefore, told, toldFact } from './event';
 import type { Claim } from './kinds';
 import { whatIf } from './offer';
 import { say, secondsOf } from './say';
@@ -65,12 +65,17 @@ export function disconnectionClaim(event: Event, { server, reason = null }: Fact
   const [kind = state === 'expired' ? 'unknown' : state] = Object.entries(kinds).find(([, fits]) => fits) ?? [];
   const isUnusual = kind !== 'open' && kind !== 'frozen';
   const known = kind === 'shortList' && { count: client.hosts.length, host: nameIn(world, client.hosts[0] ?? actor) };
-  return told(event, 'disconnected', { server: nameIn(world, Number(server)), reason, kind, ...known }, { isUnusual });
+  return toldFact(
+    event,
+    'disconnected',
+    { server: nameIn(world, Number(server)), reason, kind, ...known },
+    { isUnusual },
+  );
 }
 
 /** A client also hears "expired" from a server that has never known its session. */
 export function learntClaim(event: Event, { session }: Facts): Claim {
-  if (lastOf(event, 'sessionExpired', session)) return told(event, 'expired', {}, { isKey: true });
+  if (lastOf(event, 'sessionExpired', session)) return toldFact(event, 'expired', {}, { isKey: true });
   const kinds = {
     closed: lastOf(event, 'sessionClosed', session),
     password: clientIn(event)?.hasPassword === false,
@@ -103,11 +108,16 @@ export function sessionEndClaim(event: Event, milestone: 'sessionExpired' | 'ses
     const isEarly = Number(facts.silence) < Number(facts.timeout);
     const kind = isEarly ? 'early' : !isWrite ? 'local' : isNewCount ? 'newCount' : 'global';
     const terms = isWrite ? [say('term.expiry')] : [];
-    return told(event, milestone, { ...values, kind, isNewCount }, { ...more, chapter: 'expires', terms, isKey: true });
+    return toldFact(
+      event,
+      milestone,
+      { ...values, kind, isNewCount },
+      { ...more, chapter: 'expires', terms, isKey: true },
+    );
   }
   const paths = [facts.paths ?? []].flat();
   const next = owner?.status === 'paused' ? whatIf('wakes', name, 'resume') : null;
-  return told(
+  return toldFact(
     event,
     milestone,
     { ...facts, name, isEarlier, count: paths.length, path: shortPath(String(paths[0]), 11) },

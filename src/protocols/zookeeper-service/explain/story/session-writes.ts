@@ -8,7 +8,7 @@ import { parseZxid, shortZxid } from '../../../zookeeper/model/zxid';
 import { serversIn } from '../../model/servers-only';
 import type { Service } from '../../model/state';
 import type { Claim, ClaimKind } from './kinds';
-import { say } from './say';
+import { fact } from './say';
 import { whoAsked } from './txn-words';
 
 const inProgress: readonly ClaimKind[] = ['proposed', 'pending', 'unheard'];
@@ -22,7 +22,7 @@ export function withSessionWrites(world: World<Service>, claim: Claim): Claim {
   const client = first && whoAsked(world, first);
   if (!first || !client) return claim;
   const kind = writes.length > 1 ? 'several' : first.body.type;
-  const because = say('because.sessionWrite', { kind, client, zxid: shortZxid(first.zxid), count: writes.length });
+  const because = fact('because.sessionWrite', { kind, client, zxid: shortZxid(first.zxid), count: writes.length });
   return { ...claim, because: isOutcome ? unusual(because) : because };
 }
 

@@ -14,9 +14,9 @@ import { linkAt, servingOf } from '../../model/server/turn';
 import { clientOf, clientsIn, serverOf } from '../../model/servers-only';
 import { type Milestone, shortPath } from '../overview';
 import { isInWave, waveClaim } from './crowds';
-import { clientIn, type Event, lastBefore, told } from './event';
+import { clientIn, type Event, lastBefore, told, toldFact } from './event';
 import type { Claim } from './kinds';
-import { recipeIn, say } from './say';
+import { fact, recipeIn, say } from './say';
 
 const isNodeEvent = ({ milestone, facts }: Pick<Milestone, 'milestone' | 'facts'>): boolean =>
   milestone === 'notified' && String(facts.event).startsWith('Node');
@@ -54,8 +54,8 @@ export function eventClaim(event: Event, facts: Facts): Claim | null {
     path: shortPath(String(facts.path), facts.event === 'NodeChildrenChanged' ? 10 : 12),
   };
   const named = paths.slice(0, paths.join().length > 16 ? 2 : 3);
-  const because = say('because.events', { isLate, paths: named, more: named.length < paths.length });
-  return told(event, 'notified', values, together.length > 1 ? { because } : {});
+  const because = fact('because.events', { isLate, paths: named, more: named.length < paths.length });
+  return toldFact(event, 'notified', values, together.length > 1 ? { because } : {});
 }
 
 /** An event has arrived while the watcher still handles an earlier one. */

@@ -23,7 +23,7 @@ import { lostRequests } from './lost-requests';
 import { whyMajority } from './majority';
 import { followersOf, hasWrite, overviewOf, reachesQuorum } from './overview';
 import { answerClaim } from './request-claims';
-import { say, surprise } from './say';
+import { fact, say, surprise, surprisingFact } from './say';
 import { sequel } from './sequel';
 import { meaningOfWrite, requestText } from './write-act';
 import { reachedBy } from './write-claims';
@@ -45,7 +45,7 @@ export function actClaim(
   if (act.type === 'heal')
     return { ...plain, because: givenUp(past, index, world) ?? afterHeal(worldAt(past, index - 1), world) };
   const says: Partial<Claim> = isTrial(past, index, act) ? { kind: 'trial', says: say('claim.trial') } : {};
-  const meaning = act.type === 'skew' ? { because: say('because.skew', plain.says.values) } : meaningOf(world, act);
+  const meaning = act.type === 'skew' ? { because: fact('because.skew', plain.says.values) } : meaningOf(world, act);
   return { ...plain, ...meaning, ...says };
 }
 
@@ -85,17 +85,17 @@ function lastCopy(past: Past<ZooKeeper>, index: StepIndex, world: World<ZooKeepe
   const isOn = ({ processes }: World<ZooKeeper>): boolean =>
     zxid !== null && processes.some((server) => hasWrite(logOf(server), zxid));
   return isOn(worldAt(past, index - 1)) && !isOn(world)
-    ? { because: say('because.lastCopy', { zxid: String(committed?.facts.zxid) }) }
+    ? { because: fact('because.lastCopy', { zxid: String(committed?.facts.zxid) }) }
     : {};
 }
 
 /** What a server finds on its disk. If its snapshot is newer than its log, its vote has a zxid that no card shows as a write. */
 function diskReason({ history, snapshot, acceptedEpoch, currentEpoch: epoch }: Stable): Sentence {
   const end = last(history)?.zxid;
-  if (end === undefined) return say(acceptedEpoch === 0 ? 'because.emptyDisk' : 'because.emptyLog', { epoch });
+  if (end === undefined) return fact(acceptedEpoch === 0 ? 'because.emptyDisk' : 'because.emptyLog', { epoch });
   return snapshot.zxid > end && startsEpoch(snapshot.zxid)
-    ? say('because.logEndsBeforeEpoch', { zxid: shortZxid(end), start: shortZxid(snapshot.zxid) })
-    : say('because.logEnds', { zxid: shortZxid(end), epoch });
+    ? fact('because.logEndsBeforeEpoch', { zxid: shortZxid(end), start: shortZxid(snapshot.zxid) })
+    : fact('because.logEnds', { zxid: shortZxid(end), epoch });
 }
 
 function started(world: World<ZooKeeper>, id: ProcessId): Partial<Claim> {
@@ -118,7 +118,7 @@ function listed(world: World<ZooKeeper>, id: ProcessId): Partial<Claim> {
   return {
     kind: 'listed',
     says: say('claim.listed', values),
-    because: allowsTwoQuorums(world) ? say('because.listsDiffer') : say('because.listed', values),
+    because: allowsTwoQuorums(world) ? fact('because.listsDiffer') : fact('because.listed', values),
   };
 }
 
@@ -131,7 +131,7 @@ function afterLoss(world: World<ZooKeeper>, id: ProcessId): Sentence | null {
     lost === undefined ? !isSessionWrite(write) : write.origin?.request === lost,
   );
   if (safe !== null) return safe;
-  if (lost !== undefined) return surprise('lostClient', { name: nameIn(world, id) });
+  if (lost !== undefined) return surprisingFact('lostClient', { name: nameIn(world, id) });
   const up = votersUp(world);
   // Only the end of a serving leader begins an election, and only then the page explains the majority.
   const hasServed = world.processes.some(
@@ -145,7 +145,7 @@ function afterLoss(world: World<ZooKeeper>, id: ProcessId): Sentence | null {
   return up.every((sid) => reachesQuorum(world, sid, up)) ? say('because.enoughLeft', left) : stillLeads(world);
 }
 
-const afterCut = (world: World<ZooKeeper>): Sentence => stillLeads(world) ?? say('because.cut');
+const afterCut = (world: World<ZooKeeper>): Sentence => stillLeads(world) ?? fact('because.cut');
 
 function stillLeads(world: World<ZooKeeper>): Sentence | null {
   const { leader, config } = overviewOf(world);
@@ -163,7 +163,7 @@ function givenUp({ milestones }: Past<ZooKeeper>, index: StepIndex, world: World
     return reached.slice(since + 1).some(({ facts }) => facts.leader === leader && facts.reason === 'leaderSilent');
   };
   const old = leads.find(({ id, serves }) => serves && !isQuorum(config, followersOf(world, id)) && isLeft(id));
-  return old === undefined ? null : surprise('heal.left', { leader: nameIn(world, old.id) });
+  return old === undefined ? null : surprisingFact('heal.left', { leader: nameIn(world, old.id) });
 }
 
 /** What becomes of the messages that the cut has held back. A closed connection delivers nothing. */
@@ -172,10 +172,10 @@ function afterHeal(before: World<ZooKeeper>, world: World<ZooKeeper>): Sentence 
   const sent = inFlight(world).filter(
     ({ id, parcel }) => parcel.type === 'message' && held.some((item) => item.id === id),
   );
-  if (sent.length === 0) return say('because.heal.reach');
+  if (sent.length === 0) return fact('because.heal.reach');
   const arriving = sent.filter(({ to, parcel: { connection } }) => {
     const server = processOf(world, to);
     return connection !== null && isRunning(server) && server.sockets.has(connection);
   });
-  return say(`because.heal.${arriving.length === sent.length ? 'all' : arriving.length > 0 ? 'some' : 'none'}`);
+  return fact(`because.heal.${arriving.length === sent.length ? 'all' : arriving.length > 0 ? 'some' : 'none'}`);
 }

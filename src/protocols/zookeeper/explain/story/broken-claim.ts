@@ -4,19 +4,20 @@ import { newlyBroken, worldAt } from '../../../../engine/kernel/run';
 import type { Sentence } from '../../../../engine/kernel/sentence';
 import { toArray } from '../../../../engine/kernel/vector';
 import { nameIn } from '../../../../engine/kernel/world';
+import { provedIf } from '../../../shared/proved';
 import { about, alarm, claim } from '../../../shared/story';
 import type { ZooKeeper } from '../../model/state';
 import { parseZxid, shortZxid } from '../../model/zxid';
 import { allowsTwoQuorums } from '../voter-lists';
 import { keepsWrite } from './kept-write';
-import { say } from './say';
+import { fact, say } from './say';
 import { ruleOff } from './write-claims';
 
 type Broken = ReturnType<typeof newlyBroken>[number];
 
 /** Why an invariant could break: the lists of voters differ, a rule is off, or ZooKeeper itself has a bug. */
 function causeOf(past: Past<ZooKeeper>, { step }: Broken): Sentence | null {
-  if (allowsTwoQuorums(worldAt(past, step))) return say('because.listsDiffer');
+  if (allowsTwoQuorums(worldAt(past, step))) return fact('because.listsDiffer');
   return ruleOff(past.setup.rulesOff) ?? (toArray(past.steps).some(keepsWrite) ? knownBug : null);
 }
 
@@ -54,7 +55,8 @@ function tell(past: Past<ZooKeeper>, broken: Broken): Claim<'broken'> {
     const zxid = typeof value === 'string' ? parseZxid(value) : null;
     return [key, zxid === null ? value : shortZxid(zxid)];
   });
-  const says = { ...say(`broken.${invariant}`, Object.fromEntries(values)), isLasting: aboutPast.includes(invariant) };
+  const text = provedIf(invariant === 'leader-completeness', say(`broken.${invariant}`, Object.fromEntries(values)));
+  const says = { ...text, isLasting: aboutPast.includes(invariant) };
   return claim('broken', says, alarm, {
     // There, a follower shows the fault, but the sentence is about its leader.
     actor: invariant === 'primary-integrity' ? (facts.leader as ProcessId) : (ids[0] ?? null),

@@ -35,7 +35,7 @@ import {
   reachesQuorum,
 } from './overview';
 import { whyBetterVoteLost, whyNewerLogLoses } from './rivals';
-import { claimOf, say, surprise } from './say';
+import { claimOf, fact, factClaim, say, surprisingFact } from './say';
 import { syncClaim } from './sync-claims';
 import { voteCause } from './vote-cause';
 
@@ -70,8 +70,8 @@ function unledClaim(world: World<ZooKeeper>, { config, candidate }: Overview): C
   if (followers.length === 0 || !isQuorum(config, votersUp(world))) return null;
   const values = { leader: nameIn(world, winner.id) };
   const because = hasCounted(world, winner.id)
-    ? say('because.counted', values)
-    : (whyUncounted(world, [winner.id]) ?? say('because.unled', values));
+    ? fact('because.counted', values)
+    : (whyUncounted(world, [winner.id]) ?? fact('because.unled', values));
   return claimOf('unled', winner.id, values, { because, about: about(winner.id, ...followers) });
 }
 
@@ -82,7 +82,7 @@ const hasEnoughVotes = oncePer(hasQuorumOfVotes);
 function whyUncounted(world: World<ZooKeeper>, ids: readonly ProcessId[]): Sentence | null {
   const hasEnough = (server: Server | undefined): boolean =>
     isRunning(server) && 'looking' in server.state.value && hasEnoughVotes(server.state.context);
-  return ids.some((id) => hasEnough(processOf(world, id))) ? surprise('countsLater') : null;
+  return ids.some((id) => hasEnough(processOf(world, id))) ? surprisingFact('countsLater') : null;
 }
 
 /** The election needs a server that waits for its disk: for its vote, or because the others still take it for their leader. */
@@ -93,7 +93,7 @@ function awaitedClaim(world: World<ZooKeeper>, { config, candidate }: Overview):
   const awaited = up.find((id) => !others.includes(id) && (isMissed || id === candidate));
   if (awaited === undefined) return null;
   const values = { name: nameIn(world, awaited), kind: isMissed ? 'vote' : 'leader' };
-  return claimOf('awaitsDisk', awaited, values, { chapter: say('chapter.whoLeads'), about: about(awaited) });
+  return factClaim('awaitsDisk', awaited, values, { chapter: say('chapter.whoLeads'), about: about(awaited) });
 }
 
 /** The servers have elected one that stopped before it could lead, and try to connect to it. */
@@ -111,7 +111,7 @@ function unawareClaim(world: World<ZooKeeper>, { config, candidate }: Overview, 
 function unanswered(world: World<ZooKeeper>, winner: ProcessId): Claim | null {
   const says = whyUnanswered(world, winner);
   return (
-    says && claim('unanswered', says, news, { actor: winner, because: say('because.unaware'), about: about(winner) })
+    says && claim('unanswered', says, news, { actor: winner, because: fact('because.unaware'), about: about(winner) })
   );
 }
 
@@ -121,7 +121,7 @@ export function misledClaim(world: World<ZooKeeper>): Claim | null {
     const dead = deadLeaderOf(world, server);
     if (dead === null) continue;
     const values = { name: nameIn(world, server.id), leader: nameIn(world, dead) };
-    return claimOf('misled', server.id, values, { about: about(server.id, dead) });
+    return factClaim('misled', server.id, values, { about: about(server.id, dead) });
   }
   return null;
 }
@@ -137,12 +137,12 @@ function establishing(past: Past<ZooKeeper>, lead: Lead, isNewsOld?: IsNewsOld):
   const values = { name: nameIn(past, lead.id), needs: isPromised ? 'log' : servesAtOnce(past) ? 'promise' : 'both' };
   const joiner = isPromised ? votersUp(world).findLast((id) => isChosenBy(world, id, lead.id)) : undefined;
   if (joiner !== undefined && obstacle === null && !isCut(world, joiner, lead.id)) {
-    const more = { because: say('because.elected', values), about: about(joiner, lead.id) };
+    const more = { because: fact('because.elected', values), about: about(joiner, lead.id) };
     return claimOf('joins', joiner, { name: nameIn(past, joiner), leader: values.name }, more);
   }
   const late = isPromised ? null : whyBetterVoteLost(world, lead);
   return claimOf('elected', lead.id, values, {
-    because: obstacle ?? late ?? restingOn(['epoch-promise'], past.setup, say('because.elected', values)),
+    because: obstacle ?? late ?? restingOn(['epoch-promise'], past.setup, fact('because.elected', values)),
     chapter: isFirst(lead) || isPromised ? null : say('chapter.newEpoch'),
     about: about(lead.id),
     next: ifDies(world, lead.id),
@@ -154,7 +154,7 @@ function establishing(past: Past<ZooKeeper>, lead: Lead, isNewsOld?: IsNewsOld):
 const whyOutOfReach = (world: World<ZooKeeper>, id: ProcessId): Sentence | null =>
   reachesQuorum(world, id, votersUp(world, configOf(world, id)))
     ? null
-    : surprise('outOfReach', { name: nameIn(world, id) });
+    : surprisingFact('outOfReach', { name: nameIn(world, id) });
 
 /** Without this rule, a leader does not wait until a majority has its log. */
 const servesAtOnce = ({ setup }: Past<ZooKeeper>): boolean => setup.rulesOff.includes('new-leader-quorum');
@@ -199,7 +199,7 @@ function voting(past: Past<ZooKeeper>, overview: Overview, isNewsOld?: IsNewsOld
   const chapter = say('chapter.whoLeads');
   const cast = electors.flatMap((id) => voteOf(processOf(world, id))?.leader ?? []);
   const backed = cast.filter((id, i) => cast.indexOf(id) < i);
-  const exchange = claimOf('votes', null, {}, { chapter, about: about(...electors), backed });
+  const exchange = factClaim('votes', null, {}, { chapter, about: about(...electors), backed });
   // If a situation ends and no other one follows, the page says the latest news again.
   const isLooking = votersUp(world).some((id) => placeOf(processOf(world, id))?.state === 'LOOKING');
   const otherwise = () => (isLooking && isNewsOld?.() ? exchange : null);
@@ -217,7 +217,7 @@ function voting(past: Past<ZooKeeper>, overview: Overview, isNewsOld?: IsNewsOld
     );
   if (!isBrandNew(world) && isQuorum(config, supporters))
     return claimOf('enough', candidate, values, {
-      because: whyUnanswered(world, candidate) ?? whyUncounted(world, supporters) ?? say('because.notCounted'),
+      because: whyUnanswered(world, candidate) ?? whyUncounted(world, supporters) ?? fact('because.notCounted'),
       ...{ chapter, about: about(...supporters) },
     });
   if (supporters.length > 1) return outdated(world, supporters, candidate) ?? favourite();
@@ -232,13 +232,13 @@ function outdated(world: World<ZooKeeper>, supporters: readonly ProcessId[], can
   const leader = leaderKnownTo(processOf(world, candidate));
   if (leader === null || leader === candidate) return null;
   const values = { name: nameIn(world, candidate), leader: nameIn(world, leader) };
-  return claimOf('outdated', null, values, { chapter: say('chapter.whoLeads'), about: about(...supporters) });
+  return factClaim('outdated', null, values, { chapter: say('chapter.whoLeads'), about: about(...supporters) });
 }
 
 /** Says that a candidate has stopped. Its votes still count, because the servers learn that only when they try to follow it. */
 export function whyUnanswered(world: World<ZooKeeper>, candidate: ProcessId): Sentence | null {
   const life = lifeOf(processOf(world, candidate) as Server);
-  return life === 'up' ? null : surprise('unanswered', { candidate: nameIn(world, candidate), life });
+  return life === 'up' ? null : surprisingFact('unanswered', { candidate: nameIn(world, candidate), life });
 }
 
 /** What the servers start with. */
@@ -256,7 +256,7 @@ export function openingClaim(world: World<ZooKeeper>): Claim {
     because:
       kind === 'equal' && weightOf(world.setup.config, last) === 0
         ? never(world, last)
-        : say(world.setup.config.variant === 'paper' ? 'because.paper' : openings[kind]),
+        : fact(world.setup.config.variant === 'paper' ? 'because.paper' : openings[kind]),
     chapter: say('chapter.whoLeads'),
     about: about(...voters),
   });
@@ -310,12 +310,12 @@ export function best(
     says: overturn?.says ?? { ...say('claim.best', values), listId: 'zookeeper.story.claim.favourite' },
     because:
       whyUnanswered(world, candidate) ??
-      (voters.every((id) => isCut(world, id, candidate)) ? surprise('candidateCut', values) : null) ??
+      (voters.every((id) => isCut(world, id, candidate)) ? surprisingFact('candidateCut', values) : null) ??
       noWeight(world, votes, winner) ??
       overturn?.because ??
       whyNewerLogLoses(world, candidate) ??
       byEpoch(world, votes, winner) ??
-      (isSlow ? surprise('slowVotes') : (byEpochStart(winner, contest) ?? byOrder(world, isTie))),
+      (isSlow ? surprisingFact('slowVotes') : (byEpochStart(winner, contest) ?? byOrder(world, isTie))),
     chapter: say('chapter.whoLeads'),
     about: about(candidate),
     next: ifDies(world, candidate),
@@ -327,15 +327,15 @@ export function best(
 }
 
 function byOrder(world: World<ZooKeeper>, isTie: boolean): Sentence {
-  if (world.setup.config.variant === 'paper') return say('because.paper');
+  if (world.setup.config.variant === 'paper') return fact('because.paper');
   if (!countsLog(world)) return say('because.byId');
-  return isTie ? say('because.tie') : restingOn(wholeLog, world.setup, say('because.vote'));
+  return isTie ? fact('because.tie') : restingOn(wholeLog, world.setup, fact('because.vote'));
 }
 
 /** A leader takes a zxid such as 2.0 when it begins to serve. So the larger zxid can belong to an equal log. */
 const byEpochStart = ({ zxid }: Vote, contest: Contest | null): Sentence | null =>
   contest?.rows[1]?.decides && startsEpoch(zxid)
-    ? say('because.epochStart', { name: contest.winner, zxid: shortZxid(zxid) })
+    ? fact('because.epochStart', { name: contest.winner, zxid: shortZxid(zxid) })
     : null;
 
 /** The cards show a longer log that loses, so the general order of the criteria is not enough. */
@@ -343,7 +343,7 @@ function byEpoch(world: World<ZooKeeper>, votes: readonly Vote[], winner: Vote):
   const loser = losers(world, votes, winner).find(
     ({ zxid, peerEpoch }) => zxid > winner.zxid && peerEpoch < winner.peerEpoch,
   );
-  return loser && countsLog(world) ? surprise('byEpoch', { loser: nameIn(world, loser.leader) }) : null;
+  return loser && countsLog(world) ? surprisingFact('byEpoch', { loser: nameIn(world, loser.leader) }) : null;
 }
 
 /** A server with weight 0 never wins, so its vote can look better than the best one. */
@@ -354,7 +354,8 @@ function noWeight(world: World<ZooKeeper>, votes: readonly Vote[], winner: Vote)
   return isLoser ? never(world, vote.leader) : null;
 }
 
-const never = (world: World<ZooKeeper>, id: ProcessId): Sentence => surprise('noWeight', { loser: nameIn(world, id) });
+const never = (world: World<ZooKeeper>, id: ProcessId): Sentence =>
+  surprisingFact('noWeight', { loser: nameIn(world, id) });
 
 const losers = ({ setup: { config } }: World<ZooKeeper>, votes: readonly Vote[], winner: Vote): readonly Vote[] =>
   votes.filter(({ leader }) => leader !== winner.leader && leader >= 0 && weightOf(config, leader) > 0);

@@ -19,7 +19,7 @@ import { epochStartOf } from './epoch-start';
 import { endOf, repairBetween } from './first-disks';
 import type { ClaimKind } from './kinds';
 import { isCut } from './overview';
-import { say } from './say';
+import { fact, say } from './say';
 
 const replaces: readonly ClaimKind[] = [
   'serves',
@@ -94,21 +94,21 @@ function whyWon(past: Milestones, world: World<ZooKeeper>, winner: ProcessId, ep
   const [second] = others.toSorted((a, b) => (isBetter(config, a, b) ? -1 : 1));
   if (second === undefined) return null;
   const [name, rival] = [nameIn(world, winner), nameIn(world, second.leader)];
-  if (isBetter(config, second, own)) return say('won.late', { name, rival });
-  if (config.variant === 'paper') return say('won.onlyId');
+  if (isBetter(config, second, own)) return fact('won.late', { name, rival });
+  if (config.variant === 'paper') return fact('won.onlyId');
   const longer = others.find(({ zxid }) => zxid > own.zxid);
-  if (longer) return say('won.epochFirst', { rival: nameIn(world, longer.leader) });
-  if (second.peerEpoch < own.peerEpoch) return say('won.epoch', { name });
+  if (longer) return fact('won.epochFirst', { rival: nameIn(world, longer.leader) });
+  if (second.peerEpoch < own.peerEpoch) return fact('won.epoch', { name });
   // A vote of an older epoch can have the zxid of the winner, and the second one a smaller zxid.
   if (others.some(({ zxid }) => zxid === own.zxid && zxid > second.zxid)) return null;
   if (second.zxid < own.zxid)
     return startsEpoch(own.zxid)
-      ? say('won.epochStart', { name, ...epochStartOf(past, winner, own.zxid) })
-      : say('won.zxid', { name, zxid: shortZxid(own.zxid) });
+      ? fact('won.epochStart', { name, ...epochStartOf(past, winner, own.zxid) })
+      : fact('won.zxid', { name, zxid: shortZxid(own.zxid) });
   const behind = others.filter(({ peerEpoch, zxid }) => peerEpoch !== own.peerEpoch || zxid !== own.zxid);
   if (behind.length > 0) return tie(world, [own, ...others.filter((vote) => !behind.includes(vote))], behind);
   const count = others.length + 1;
-  return say('won.id', { name, count, areAll: count === world.processes.filter(isRunning).length });
+  return fact('won.id', { name, count, areAll: count === world.processes.filter(isRunning).length });
 }
 
 /** The id has decided only among the best votes. By now the cards show equal logs, so this says what the others lacked. */
@@ -119,5 +119,5 @@ function tie(world: World<ZooKeeper>, best: readonly Vote[], behind: readonly Vo
   const byZxid = behind.every((vote) => vote.zxid < zxid);
   const byEpoch = behind.every(({ peerEpoch }) => peerEpoch < epoch);
   const by = byZxid && !startsEpoch(zxid) ? 'write' : byEpoch ? 'epoch' : byZxid ? 'zxid' : 'both';
-  return say('won.tie', { first, second, count: best.length, by, epoch, zxid: shortZxid(zxid) });
+  return fact('won.tie', { first, second, count: best.length, by, epoch, zxid: shortZxid(zxid) });
 }

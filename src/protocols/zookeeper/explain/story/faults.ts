@@ -3,10 +3,9 @@ import { commonWait, isInReach, quorumWait, type Wait } from '../../../shared/fa
 import type { Faults } from '../../../shared/faults/with-faults';
 import { isQuorum, quorumSize } from '../../model/quorum-verifier';
 import type { ZooKeeper } from '../../model/state';
-import { proved } from './proved';
 import { timeouts } from './timeouts';
 
-export const faults: Faults<ZooKeeper> = { proved, waitIn, timeouts, explains: ['tooFew', 'noSide'] };
+export const faults: Faults<ZooKeeper> = { waitIn, timeouts, explains: ['tooFew', 'noSide'] };
 
 /** A leader in a minority steps down, so a wait lasts only if no voter reaches a quorum. */
 function waitIn(world: World<ZooKeeper>): Wait | null {

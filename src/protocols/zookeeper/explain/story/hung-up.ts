@@ -8,7 +8,7 @@ import { isQuorum } from '../../model/quorum-verifier';
 import type { ZooKeeper } from '../../model/state';
 import type { Claim } from './kinds';
 import { isCut, overviewOf } from './overview';
-import { surprise } from './say';
+import { surprisingFact } from './say';
 import { reachedBy } from './write-claims';
 
 /** A leader lacks a quorum. If that is only because it has closed the connections of followers in reach, the reason says so. */
@@ -25,7 +25,7 @@ export function withHangUps(past: Past<ZooKeeper>, claim: Claim | null): Claim |
   if (first === undefined || !isQuorum(config, [...withThem])) return claim;
   const isDisk = hangUps.every((each) => wasWriting(past, each));
   const values = { follower: nameIn(world, first.follower), count: hangUps.length, isDisk };
-  return { ...claim, because: surprise('hungUp', values) };
+  return { ...claim, because: surprisingFact('hungUp', values) };
 }
 
 interface HangUp {

@@ -9,7 +9,7 @@ import { shortZxid } from '../../model/zxid';
 import { contextOf } from '../ensemble';
 import { isSessionWrite } from './fate';
 import type { Lead } from './overview';
-import { surprise } from './say';
+import { surprisingFact } from './say';
 
 /** Says that the last write of the old leader has survived, if a fault came before its COMMIT had reached the new one. */
 export function inheritedWrite(past: Past<ZooKeeper>, step: number, { id, context }: Lead): Sentence | null {
@@ -26,6 +26,6 @@ export function inheritedWrite(past: Past<ZooKeeper>, step: number, { id, contex
   );
   const then = contextOf(processOf(worldAt(past, (fault?.step ?? step) - 1), id));
   return then !== null && then.committed < history.length
-    ? surprise('inherited', { name: nameIn(past, id), zxid })
+    ? surprisingFact('inherited', { name: nameIn(past, id), zxid })
     : null;
 }

@@ -17,7 +17,7 @@ import { votersUp } from './election-claims';
 import type { Claim } from './kinds';
 import { newsFinder } from './news';
 import { isCut, overviewOf, reachesQuorum } from './overview';
-import { claimOf, say } from './say';
+import { claimOf, fact, say } from './say';
 import { canCommit, reachedBy } from './write-claims';
 
 /** All claims, and why a server does not get into the ensemble. */
@@ -57,7 +57,7 @@ export function failedJoin(
     const kind = isBehind ? 'behind' : 'ahead';
     const values = { name, learner: nameIn(world, learner) };
     return claimOf(`join.${kind}`, actor, values, {
-      because: join(`${kind}.because`, values),
+      because: joinFact(`${kind}.because`, values),
       about: about(actor, learner),
     });
   }
@@ -65,6 +65,7 @@ export function failedJoin(
 }
 
 const join = (id: string, values: Facts): Sentence => unusual(say(`claim.join.${id}`, values));
+const joinFact = (id: string, values: Facts): Sentence => unusual(fact(`claim.join.${id}`, values));
 
 /** A start or a heal after which a server still cannot join. Often no further step follows, so the act itself must say so. */
 function vainAct(past: Past<ZooKeeper>, step: Step<ZooKeeper>, world: World<ZooKeeper>): Claim | null {
@@ -103,7 +104,7 @@ function whyExcluded(world: World<ZooKeeper>, id: ProcessId): Sentence | null {
   const name = nameIn(world, id);
   if (leader !== null && canCommit(world) && isCut(world, id, leader.id))
     return join('cut', { name, leader: nameIn(world, leader.id) });
-  return reachesQuorum(world, id, votersUp(world, configOf(world, id))) ? null : join('few', { name });
+  return reachesQuorum(world, id, votersUp(world, configOf(world, id))) ? null : joinFact('few', { name });
 }
 
 /** Even without a cut, a leader can have too few followers to confirm it. Then the server waits until that leader steps down. */
@@ -113,7 +114,7 @@ function whyStartsOutside(world: World<ZooKeeper>, id: ProcessId): Sentence | nu
   const { leader, candidate } = overviewOf(world);
   return leader === null || candidate !== null || reachesQuorum(world, id, reachedBy(world, leader.id, id))
     ? null
-    : join('unconfirmed', { name: nameIn(world, id), leader: nameIn(world, leader.id) });
+    : joinFact('unconfirmed', { name: nameIn(world, id), leader: nameIn(world, leader.id) });
 }
 
 /** A server reaches the leader and enough others, but too few of them have confirmed that leader. */
@@ -127,6 +128,6 @@ function unanswered(world: World<ZooKeeper>, id: ProcessId): Claim | null {
   if (!canCommit(world) || whyExcluded(world, id) !== null || !(isFew || isSlow)) return null;
   const values = { name: nameIn(world, id), leader: nameIn(world, leader.id) };
   return claimOf('join.asks', id, values, {
-    ...{ because: join(isFew ? 'unconfirmed' : 'slow', values), about: about(id, leader.id) },
+    ...{ because: joinFact(isFew ? 'unconfirmed' : 'slow', values), about: about(id, leader.id) },
   });
 }

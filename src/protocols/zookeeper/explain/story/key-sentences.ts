@@ -5,7 +5,7 @@ import { sharedKeySentences, twoLines } from '../../../shared/key-sentences';
 import type { ZooKeeperConfig } from '../../model/state';
 import { parseZxid, startsEpoch } from '../../model/zxid';
 import type { ClaimKind, Claim as OwnClaim } from './kinds';
-import { say } from './say';
+import { fact, say } from './say';
 
 type Kind = ClaimKind | 'restored';
 type WithFacts = Claim & Pick<OwnClaim, 'backed' | 'isProvisional' | 'rejoining'>;
@@ -19,10 +19,12 @@ export const keySentences = ({ config }: { readonly config: ZooKeeperConfig }): 
   ...recovery,
   ...writes,
   ...(config.voters.length > 1 && inOpening(config)),
-  ...(config.voters.length > 1 && { 'act.start': { says: line('asksWhoLeads'), covers: ['votes'], isBrief: true } }),
+  ...(config.voters.length > 1 && {
+    'act.start': { says: factLine('asksWhoLeads'), covers: ['votes'], isBrief: true },
+  }),
   silent: {
     // An observer has no vote.
-    says: (claim) => (config.voters.some((id) => id === claim.actor) ? line('silent')(claim) : claim.says),
+    says: (claim) => (config.voters.some((id) => id === claim.actor) ? factLine('silent')(claim) : claim.says),
     covers: ['votes'],
     isBrief: true,
   },
@@ -30,9 +32,11 @@ export const keySentences = ({ config }: { readonly config: ZooKeeperConfig }): 
 
 /** A text with the values of a claim and of its reason. */
 const line =
-  (id: string): OneLine =>
+  (id: string, make = say): OneLine =>
   ({ says, because }) =>
-    say(`line.${id}`, { ...says.values, ...because?.values });
+    make(`line.${id}`, { ...says.values, ...because?.values });
+
+const factLine = (id: string): OneLine => line(id, fact);
 
 /** The line for each of these surprises. Any other one stays whole. */
 const naming =
@@ -49,22 +53,25 @@ const inOpening = ({ groups }: ZooKeeperConfig): KeySentences<Kind> => ({
 const faults: KeySentences<Kind> = {
   'act.crash': {
     covers: ['votes'],
-    saysUnusual: naming({ willSurvive: line('willSurvive'), lostClient: line('diesWithClient') }),
+    saysUnusual: naming({ willSurvive: line('willSurvive'), lostClient: factLine('diesWithClient') }),
   },
-  'act.heal': { covers: ['votes'], saysUnusual: naming({ 'heal.left': line('healsTooLate') }), isBrief: true },
+  'act.heal': { covers: ['votes'], saysUnusual: naming({ 'heal.left': factLine('healsTooLate') }), isBrief: true },
   restored: { covers: ['votes'], isBrief: true },
   noticed: {
-    says: line('ownVote'),
+    says: factLine('ownVote'),
     covers: ['votes', 'best'],
     // The others notice within milliseconds. A favourite of that moment needs no headline, because the card of its voter says why.
     isRelated: (_, later: WithFacts) => later.kind === 'votes' || later.isProvisional === true,
     isBrief: true,
   },
-  cutOff: { saysUnusual: naming({ stuck: line('stuck') }), isBrief: true },
+  cutOff: { saysUnusual: naming({ stuck: factLine('stuck') }), isBrief: true },
   stepsDown: {
-    says: line('stepsDown'),
+    says: factLine('stepsDown'),
     covers: ['votes'],
-    saysUnusual: naming({ 'left.withClient': line('stepsDownWithClient'), 'left.notFollowed': line('notFollowed') }),
+    saysUnusual: naming({
+      'left.withClient': factLine('stepsDownWithClient'),
+      'left.notFollowed': factLine('notFollowed'),
+    }),
     isBrief: true,
   },
   stranded: {},
@@ -78,7 +85,7 @@ const candidateOf = ({ says: { values } }: Claim): string => String(values.leade
 
 /** A candidate that counts for itself can have votes that no server holds any longer. */
 const byLargerId: OneLine = (claim) =>
-  claim.says.values.who === 'self' ? null : say('line.largerId', { name: candidateOf(claim) });
+  claim.says.values.who === 'self' ? null : fact('line.largerId', { name: candidateOf(claim) });
 
 /** The rows of a contest. */
 const criteria = ['epoch', 'zxid', 'id'] as const;
@@ -95,7 +102,7 @@ function byContest({ contest }: Claim): StorySentence | null {
 }
 
 /** The page states the rule, because a card can compare two other votes meanwhile. A report has no cards, so it names the two. */
-const rule = (id: string, values: Facts): StorySentence => ({ ...say(id, values), listId: `zookeeper.list.${id}` });
+const rule = (id: string, values: Facts): StorySentence => ({ ...fact(id, values), listId: `zookeeper.list.${id}` });
 
 /** The reason why S4 wins, and “A majority has voted for S4”, can stay during the exchange of votes only while another server votes for S4. */
 const isStillBacked = ({ kind, actor, contest, because }: Claim, { backed = [] }: WithFacts): boolean =>
@@ -118,8 +125,8 @@ function voting(whyBest: OneLine): KeySentences<Kind> {
     'start.equal': { covers: ['votes'] },
     'start.differ': { covers: ['votes'] },
     votes: { isBrief: true },
-    best: { ...counting, says: whyBest, saysUnusual: naming({ slowVotes: line('slowVotes'), overturns }) },
-    enough: { ...counting, says: line('enough'), saysUnusual: naming({ countsLater: line('countsLater') }) },
+    best: { ...counting, says: whyBest, saysUnusual: naming({ slowVotes: factLine('slowVotes'), overturns }) },
+    enough: { ...counting, says: factLine('enough'), saysUnusual: naming({ countsLater: factLine('countsLater') }) },
     counted: { says: (claim) => whyBest(claim) ?? claim.says, saysUnusual: naming({ overturns }), isBrief: true },
   };
 }
@@ -137,7 +144,7 @@ function together({ rejoining }: WithFacts): StorySentence | null {
   const { leader, names, isDone, hasLargerId } = rejoining;
   const [first = '', second = ''] = names;
   const who = { first, second, count: names.length, isPair: names.length === 2 };
-  return say(isDone ? 'line.rejoined' : 'line.rejoin', { ...who, leader, hasLargerId });
+  return fact(isDone ? 'line.rejoined' : 'line.rejoin', { ...who, leader, hasLargerId });
 }
 
 /** Servers that rejoin together share one line until the last of them serves. Its line tells once that larger ids do not matter. */
@@ -150,12 +157,12 @@ const rejoins = (alone: OneLine): KeySentence<Kind> => ({
   isBrief: true,
 });
 
-const snapshot = rejoins(line('snapshot'));
+const snapshot = rejoins(factLine('snapshot'));
 
 const recovery: KeySentences<Kind> = {
   elected: {
-    says: line('won'),
-    saysUnusual: naming({ lateVote: line('lateVote'), outOfReach: line('outOfReach') }),
+    says: factLine('won'),
+    saysUnusual: naming({ lateVote: factLine('lateVote'), outOfReach: factLine('outOfReach') }),
     isBrief: true,
   },
   promised: {
@@ -166,7 +173,7 @@ const recovery: KeySentences<Kind> = {
   joins: {},
   fetched: {},
   'sync.equal': {},
-  'sync.hasAll': rejoins(line('hasAll')),
+  'sync.hasAll': rejoins(factLine('hasAll')),
   'sync.missing': { isBrief: true },
   'sync.empty': snapshot,
   'sync.snapshot': snapshot,
@@ -179,7 +186,7 @@ const recovery: KeySentences<Kind> = {
   regained: {},
   follows: {
     ...rejoins(({ says }) => says),
-    saysUnusual: naming({ notVotedOut: (claim) => together(claim) ?? line('notVotedOut')(claim) }),
+    saysUnusual: naming({ notVotedOut: (claim) => together(claim) ?? factLine('notVotedOut')(claim) }),
   },
   observes: {},
 };
@@ -187,7 +194,7 @@ const recovery: KeySentences<Kind> = {
 const broadcast = ['proposed', 'pending', 'unheard'] as const;
 
 export const awaitsAcks: KeySentence<Kind> = {
-  says: line('awaitsAcks'),
+  says: factLine('awaitsAcks'),
   covers: broadcast,
   isRelated: (own, later) => own.says.values.zxid === later.says.values.zxid,
 };
@@ -195,7 +202,11 @@ export const awaitsAcks: KeySentence<Kind> = {
 const writes: KeySentences<Kind> = {
   'act.request': {
     covers: [...broadcast, 'several'],
-    saysUnusual: naming({ oldLeader: line('noMajority'), held: line('held'), forwardsInVain: line('forwardsInVain') }),
+    saysUnusual: naming({
+      oldLeader: line('noMajority'),
+      held: factLine('held'),
+      forwardsInVain: factLine('forwardsInVain'),
+    }),
   },
   trial: { covers: broadcast },
   proposed: awaitsAcks,

@@ -6,7 +6,7 @@ import { toArray } from '../../../../engine/kernel/vector';
 import { isRunning, nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { about } from '../../../shared/story';
 import type { Claim } from './kinds';
-import { claimOf } from './say';
+import { factClaim } from './say';
 
 /** The requests that had waited at a server until the step that made this world, and get no answer. The oldest comes first. */
 export const lostRequests = <P extends ProtocolTypes>(
@@ -26,5 +26,5 @@ export function lostRequestsClaim<P extends ProtocolTypes>(step: Step<P>, world:
   const stepsDown = step.effects.some((effect) => effect.type === 'because' && effect.rule === 'quorum-lost');
   const death = step.occurrence.type === 'act' && step.occurrence.act.type === 'die' ? 'losesPower' : 'dies';
   const how = !isRunning(processOf(world, actor)) ? death : stepsDown ? 'stepsDown' : 'other';
-  return claimOf('dropsRequest', actor, { name: nameIn(world, actor), how, count }, { about: about(actor) });
+  return factClaim('dropsRequest', actor, { name: nameIn(world, actor), how, count }, { about: about(actor) });
 }

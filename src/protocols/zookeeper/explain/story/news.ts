@@ -26,7 +26,7 @@ import { overtakenBy } from './overtaken';
 import { isFirst, overviewOf } from './overview';
 import { rejoiningWith } from './rejoining';
 import { answerClaim } from './request-claims';
-import { claimOf, say, surprise } from './say';
+import { claimOf, fact, factClaim, say, surprise, surprisingFact } from './say';
 import { foundLeaderLate, isLate, logAt } from './sync-claims';
 import { requestLabel } from './tokens';
 import { canCommit, commitClaim, commitsAlone, reachedBy, remedy } from './write-claims';
@@ -105,7 +105,7 @@ function effectClaim(event: Event, effect: Effect<ZooKeeper>): Claim | null {
     case 'abandon':
       return answerClaim(world, actor, event.step.effects);
     case 'exit':
-      return claimOf('exits', actor, values, { about: about(actor) });
+      return factClaim('exits', actor, values, { about: about(actor) });
     case 'reach':
       break;
     default:
@@ -157,7 +157,7 @@ function leaderLost(event: Event, leader: ProcessId, reason: string): Claim | nu
   // This ends the claim that it tries to reach a dead leader. Otherwise the page would repeat older news.
   if (!canCommit(world) || isRunning(processOf(world, leader)) || isLeaving(processOf(world, actor))) return null;
   const values = { name: nameIn(world, actor), leader: nameIn(world, leader) };
-  return claimOf('givesUp', actor, values, { because: say('because.silent'), about: about(actor, leader) });
+  return claimOf('givesUp', actor, values, { because: fact('because.silent'), about: about(actor, leader) });
 }
 
 function fetched({ past, step, world, actor }: Event, from: ProcessId): Claim {
@@ -165,8 +165,9 @@ function fetched({ past, step, world, actor }: Event, from: ProcessId): Claim {
   const before = logAt(worldAt(past, step.index - 1), actor);
   const dropped = toArray(before, sharedLength(before, logAt(world, actor))).map(({ zxid }) => shortZxid(zxid));
   const [first, zxid] = [dropped[0], dropped.at(-1)];
-  return claimOf('fetched', actor, values, {
-    ...(first && zxid && { because: surprise('fetchedWithout', { ...values, first, zxid, count: dropped.length }) }),
+  return factClaim('fetched', actor, values, {
+    ...(first &&
+      zxid && { because: surprisingFact('fetchedWithout', { ...values, first, zxid, count: dropped.length }) }),
     isKey: true,
     chapter: say('chapter.newEpoch'),
     about: about(actor, from),
@@ -183,9 +184,10 @@ function stepsDown(event: Event, reason: string): Claim {
 }
 
 function whyLeft(event: Event, reason: string): Sentence {
-  if (!hasClient(event)) return reason === 'quorumLost' ? say('because.left.quorumLost') : surprise(`left.${reason}`);
+  if (!hasClient(event))
+    return reason === 'quorumLost' ? fact('because.left.quorumLost') : surprisingFact(`left.${reason}`);
   const name = nameIn(event.world, event.actor);
-  return reason === 'quorumLost' ? surprise('left.withClient') : surprise('lostClient', { name });
+  return reason === 'quorumLost' ? surprisingFact('left.withClient') : surprisingFact('lostClient', { name });
 }
 
 /** Whether a client waited at the server, and gets no answer. */
@@ -212,7 +214,7 @@ function counted({ past, step, world, actor }: Event): Claim | null {
     leader: nameIn(world, leader),
     who: leader === actor ? 'self' : 'other',
   };
-  const told = claimOf('counted', actor, values, {
+  const told = factClaim('counted', actor, values, {
     chapter: say('chapter.whoLeads'),
     about: about(actor, leader),
     candidate: leader,
@@ -259,7 +261,7 @@ function twoQuorums({ world, actor }: Event): Claim | null {
     rival: nameIn(world, rival.id),
     theirs: listOf(world, rival.id),
   };
-  return claimOf('twoQuorums', null, values, {
+  return factClaim('twoQuorums', null, values, {
     chapter: say('chapter.twoQuorums'),
     isKey: true,
     about: about(actor, rival.id),
@@ -276,17 +278,22 @@ function serving({ past, step, world, actor }: Event): Claim | null {
   const first = !isLate && isFirst(leader);
   const isCopied = isLogCopied(world.setup.rulesOff) && !hasKeptWrite(past, id);
   const fate = first || isLate || !isCopied ? null : fateOfWrites(past, step.index, leader);
-  const copied = inheritedWrite(past, step.index, leader) ?? say('because.serves');
-  const because = first ? say('because.orders') : isCopied ? copied : surprise('trustsLog');
-  return claimOf(fate?.kind ?? 'serves', id, fate?.values ?? { name, epoch: role.epoch }, {
-    isKey: fate !== null,
-    ...(fate === null && { because: isLate ? surprise('oldLeader', { name: nameIn(world, actor) }) : because }),
-    chapter: isLate ? null : { ...say('chapter.serves', { name }), ...(!first && { sharesNotes: true }) },
-    about: about(id),
-    // A lost write stays on the other side of a cut until the network heals.
-    next: fate !== null && hasCutLink(world) ? remedy(world) : ifDies(world, id),
-    terms: [say('term.epoch'), say('term.disk')],
-  });
+  const copied = inheritedWrite(past, step.index, leader) ?? fact('because.serves');
+  const because = first ? fact('because.orders') : isCopied ? copied : surprise('trustsLog');
+  return (fate?.kind === 'survives' ? factClaim : claimOf)(
+    fate?.kind ?? 'serves',
+    id,
+    fate?.values ?? { name, epoch: role.epoch },
+    {
+      isKey: fate !== null,
+      ...(fate === null && { because: isLate ? surprise('oldLeader', { name: nameIn(world, actor) }) : because }),
+      chapter: isLate ? null : { ...say('chapter.serves', { name }), ...(!first && { sharesNotes: true }) },
+      about: about(id),
+      // A lost write stays on the other side of a cut until the network heals.
+      next: fate !== null && hasCutLink(world) ? remedy(world) : ifDies(world, id),
+      terms: [say('term.epoch'), say('term.disk')],
+    },
+  );
 }
 
 /** A serving leader gives up a learner that does not answer. */
@@ -297,7 +304,7 @@ function disconnects({ world, actor }: Event, learner: ProcessId): Claim | null 
   const others = reachedBy(world, actor).filter((id) => id === actor || leader.role.learners[id] !== undefined);
   if (!isQuorum(config, others)) return null;
   const values = { name: nameIn(world, actor), learner: nameIn(world, learner) };
-  return claimOf('disconnects', actor, values, { about: about(actor, learner) });
+  return factClaim('disconnects', actor, values, { about: about(actor, learner) });
 }
 
 /** The first server that finds out that its leader is down. If a client waits there, its request is more important. */
@@ -309,8 +316,8 @@ function noticed({ step, world, actor }: Event, leader: ProcessId): Claim | null
   // The page says that too few servers are up. That must remain the last sentence.
   if (!isQuorum(config, votersUp(world))) return null;
   const values = { name: nameIn(world, actor), leader: nameIn(world, leader) };
-  return claimOf('noticed', actor, values, {
-    ...(isLeaving(processOf(world, actor)) && { because: surprise('looksLater') }),
+  return factClaim('noticed', actor, values, {
+    ...(isLeaving(processOf(world, actor)) && { because: surprisingFact('looksLater') }),
     about: about(actor, leader),
     chapter: seeking(world, actor, leader),
   });
@@ -329,9 +336,9 @@ function silent({ past, step, world, actor }: Event, leader: ProcessId): Claim |
   const lost = step.effects.find((effect) => effect.type === 'abandon');
   const request = lost && at(world.requests, lost.request)?.request;
   const values = { name: nameIn(world, actor), leader: nameIn(world, leader) };
-  return claimOf('silent', actor, values, {
-    ...(isLeaving(processOf(world, actor)) && { because: surprise('looksLater') }),
-    ...(request && { because: surprise('lostWrite', { request: requestLabel(request, 16) }) }),
+  return factClaim('silent', actor, values, {
+    ...(isLeaving(processOf(world, actor)) && { because: surprisingFact('looksLater') }),
+    ...(request && { because: surprisingFact('lostWrite', { request: requestLabel(request, 16) }) }),
     chapter: seeking(world, actor, leader),
     about: about(actor, leader),
   });
@@ -367,7 +374,7 @@ function joined({ past, step, world, actor }: Event): Claim | null {
   const isUnlisted = !context.isObserver && processOf(world, leader)?.disk.voters?.includes(actor) === false;
   const isUsual = context.isObserver || (!isUnlisted && because === 'follows' && log !== 'behind');
   return claimOf(kind, actor, values, {
-    because: isUsual ? say(`because.${because}`, values) : surprise(isUnlisted ? 'unlisted' : because, values),
+    because: isUsual ? fact(`because.${because}`, values) : surprisingFact(isUnlisted ? 'unlisted' : because, values),
     about: about(actor, leader),
     rejoining: rejoiningWith(past, world, { leader, learner: actor }),
   });

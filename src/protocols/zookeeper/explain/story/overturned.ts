@@ -8,7 +8,7 @@ import { contextOf, placeOf, voteOf } from '../ensemble';
 import type { Claim } from './kinds';
 import type { Overtaken } from './overtaken';
 import { overviewOf } from './overview';
-import { say, surprise } from './say';
+import { say, surprisingFact } from './say';
 
 /** Says that a quorum had voted for another server, and that this vote has taken some of those voters away. */
 export function overturned(
@@ -31,6 +31,6 @@ export function overturned(
   const names = { name: nameIn(world, vote.leader), former: nameIn(world, before.favourite) };
   return {
     says: say('claim.late.best', { ...names, isOver }),
-    because: surprise('overturns', { ...names, isOver, by: config.variant === 'paper' ? 'id' : newer }),
+    because: surprisingFact('overturns', { ...names, isOver, by: config.variant === 'paper' ? 'id' : newer }),
   };
 }

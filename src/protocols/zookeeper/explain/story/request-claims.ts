@@ -2,6 +2,7 @@ import type { ProcessId } from '../../../../engine/kernel/ids';
 import type { Effect, Facts } from '../../../../engine/kernel/protocol';
 import { at, slice } from '../../../../engine/kernel/vector';
 import { nameIn, processOf, type World } from '../../../../engine/kernel/world';
+import { provedIf } from '../../../shared/proved';
 import { about } from '../../../shared/story';
 import { isRead, readIn } from '../../model/broadcast/requests';
 import { type DataTree, type ReadRequest, read } from '../../model/data/data-tree';
@@ -12,7 +13,7 @@ import { contextOf, leaderKnownTo } from '../ensemble';
 import { whyItSurvives } from './fate';
 import type { Claim } from './kinds';
 import { hasWrite, isCommitted, overviewOf } from './overview';
-import { claimOf, say } from './say';
+import { claimOf, fact, say } from './say';
 import { isStale } from './stale-read';
 import { shortTo } from './tokens';
 
@@ -36,7 +37,7 @@ export function answerClaim(
       hasLeader ? 'notReady' : 'notServing',
       server,
       { name },
-      { ...more, because: say('because.notServing') },
+      { ...more, because: fact('because.notServing') },
     );
   const lost = effects.flatMap((effect) => (effect.type === 'abandon' ? [effect.request] : []));
   if (lost.length > 0) {
@@ -46,7 +47,7 @@ export function answerClaim(
       ({ origin }) => origin?.server === server && origin.request === lost.at(-1),
     );
     const subjects = [...lost.map((id) => ({ type: 'request', id }) as const), ...more.about];
-    return claimOf('unknown', null, {}, { about: subjects, because: safe ?? say('because.unknown') });
+    return claimOf('unknown', null, {}, { about: subjects, because: safe ?? fact('because.unknown') });
   }
   const reply = effects.find((effect) => effect.type === 'reply');
   const asked = reply && at(world.requests, reply.request);
@@ -76,7 +77,7 @@ export function answerClaim(
   const newer = { ...values, ...resultOf(request, newest, answer) };
   const hasMissed = isStale(world, asked);
   const reason = !hasMissed ? id : id === 'oldData' ? 'staleData' : 'staleRead';
-  const because = isKey && isEarly ? early : say(`because.${reason}`, newer);
+  const because = isKey && isEarly ? early : provedIf(!hasMissed, say(`because.${reason}`, newer));
   const [old, now] = [own, leader].map((knows) => lastWriteTo(request.path, knows));
   const terms =
     id === 'oldData' && request.type === 'getData' && old !== undefined && now !== undefined && newest.error === null

@@ -9,7 +9,7 @@ import { contextOf, leaderKnownTo, placeOf, type Server } from '../ensemble';
 import { configIn } from '../voter-lists';
 import { compareLogs } from './committed';
 import { beats, countsLog, isCut, type Lead, overviewOf } from './overview';
-import { surprise } from './say';
+import { surprise, surprisingFact } from './say';
 
 /** Why a running server does not win, although its card shows a newer log or epoch than that of the candidate. Null if there is none. */
 export function whyNewerLogLoses(world: World<ZooKeeper>, candidate: ProcessId): Sentence | null {
@@ -40,7 +40,7 @@ export function whyBetterVoteLost(world: World<ZooKeeper>, { id, context }: Lead
       placeOf(server)?.state === 'LOOKING' || placeOf(server)?.phase === 'discovery' || leaderKnownTo(server) === id;
     return vote && takesPart && !isCut(world, server.id, id) && beats(world, vote, context.election.initial);
   });
-  return rival ? surprise('lateVote', { rival: nameIn(world, rival.id) }) : null;
+  return rival ? surprisingFact('lateVote', { rival: nameIn(world, rival.id) }) : null;
 }
 
 const runningVoters = (world: World<ZooKeeper>): readonly Server[] =>

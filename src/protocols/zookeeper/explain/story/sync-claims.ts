@@ -23,7 +23,7 @@ import { hasKeptWrite } from './kept-write';
 import type { Claim } from './kinds';
 import { findWrite, hasWrite, isFirst, isOpen, type Lead, overviewOf } from './overview';
 import { rejoiningWith } from './rejoining';
-import { claimOf, say, surprise } from './say';
+import { claimOf, fact, factClaim, say, surprise } from './say';
 import { commitsBefore } from './was-committed';
 
 /** How the elected server gives the others its log: the most remarkable case. Null if it has not begun. */
@@ -177,7 +177,7 @@ interface Dropped {
 /** Says that the dropped writes were committed, or may have been. If a later one was, so was the first. Null if none was. */
 function whyHarmful(past: Past<ZooKeeper>, name: string, { count, first }: Dropped): Sentence | null {
   const was = commitsBefore(past)(first);
-  if (was === 'yes') return unusual(say('broken.leader-completeness', { committed: shortZxid(first), leader: name }));
+  if (was === 'yes') return unusual(fact('broken.leader-completeness', { committed: shortZxid(first), leader: name }));
   return was === 'no' ? null : surprise(`sync.${was}`, { name, count });
 }
 
@@ -228,7 +228,12 @@ function tell(past: Past<ZooKeeper>, lead: Lead, handler: LearnerHandler): Claim
     const [theirs, own] = logs.map((log) => findWrite(log, lastZxid));
     // Its counter has run over to 0 (ZOOKEEPER-1277).
     if (theirs && !own && counterOf(lastZxid) === 0)
-      return claimOf('ranOver', lead.id, { name, learner, zxid: shortZxid(lastZxid) }, { about: about(lead.id, sid) });
+      return factClaim(
+        'ranOver',
+        lead.id,
+        { name, learner, zxid: shortZxid(lastZxid) },
+        { about: about(lead.id, sid) },
+      );
     // Without a rule, a log can have a hole before its last zxid.
     if (new Set(logs.map((log) => lowerBound(log, ({ zxid }) => zxid > lastZxid))).size > 1) return null;
     // After disks were lost, equal zxids can have different contents.
@@ -239,7 +244,7 @@ function tell(past: Past<ZooKeeper>, lead: Lead, handler: LearnerHandler): Claim
   // A leader with a hole in its committed log does not send all that is missing. Older writes come from its files.
   const hole = context.uncached.find((zxid) => zxid > lastZxid && zxid > syncInput(context, lastZxid).minCommitted);
   if (way === 'missing' && hole)
-    return claimOf('hole', lead.id, { name, zxid: shortZxid(hole) }, { about: about(lead.id, sid) });
+    return factClaim('hole', lead.id, { name, zxid: shortZxid(hole) }, { about: about(lead.id, sid) });
   if (way === 'missing' && hasKeptWrite(past, lead.id)) return null;
   // After ZOOKEEPER-1549, a leader can cut off a write of an older epoch that it has itself. It does not send that again.
   if (way === 'again' && epochOf(lastZxid) !== role.epoch) return null;
@@ -274,7 +279,8 @@ function tell(past: Past<ZooKeeper>, lead: Lead, handler: LearnerHandler): Claim
   const start =
     why === 'snapshot' && lastZxid !== noZxid && startsEpoch(lastZxid) ? epochStartOf(past, sid, lastZxid) : null;
   const text = start ? 'epochStart' : why === 'empty' ? 'snapshot' : why;
-  const reason = say(
+  const isProved = ['equal', 'missing', 'empty', 'snapshot', 'inSnapshot', 'cannotGoBack'].includes(why);
+  const reason = (isProved ? fact : say)(
     `because.sync.${text}`,
     way === 'equal' ? { epoch: role.epoch } : { name, zxid, ...range, ...start },
   );
@@ -306,6 +312,6 @@ const hasAll = (
   stable.history.length === 0 || Number(last(stable.history)?.zxid) > lastZxid
     ? null
     : claimOf('sync.hasAll', sid, values, {
-        because: restingOn(['forget-unsaved-snap', 'forget-unsaved-trunc'], setup, say('because.sync.hasAll', values)),
+        because: restingOn(['forget-unsaved-snap', 'forget-unsaved-trunc'], setup, fact('because.sync.hasAll', values)),
         about: about(id, sid),
       });

@@ -7,7 +7,7 @@ import { leaderKnownTo } from '../ensemble';
 import { canDiverge, configOf } from '../voter-lists';
 import type { Claim } from './kinds';
 import { followersOf, isOpen, overviewOf } from './overview';
-import { say, surprise } from './say';
+import { fact, surprise, surprisingFact } from './say';
 import { requestLabel } from './tokens';
 import { commitsAlone, requestChapter } from './write-claims';
 
@@ -25,7 +25,7 @@ function afterWrite(world: World<ZooKeeper>, id: ProcessId): Sentence | null {
   const values = { name: nameIn(world, id), leader: nameIn(world, leader) };
   const { leads, candidate } = overviewOf(world);
   const lead = leads.find((each) => each.id === leader && each.serves);
-  if (lead === undefined) return surprise('forwardsInVain', values);
+  if (lead === undefined) return surprisingFact('forwardsInVain', values);
   // A majority can already elect another server before it has promised a new epoch.
   const hasRival = candidate !== null && candidate !== leader && !canDiverge(world, candidate, leader);
   const old = surprise('oldLeader', { name: values.leader });
@@ -34,9 +34,9 @@ function afterWrite(world: World<ZooKeeper>, id: ProcessId): Sentence | null {
   const isAlone = world.processes.every((other) => other.id === id || !isOpen(world, id, other.id));
   const isFollowed = world.processes.some((other) => other.id !== id && leaderKnownTo(other) === id);
   if (leader === id && !isAlone && !isFollowed) return null;
-  if (leader === id && isAlone) return surprise('held', values);
-  if (!isOpen(world, id, leader)) return surprise('holds', values);
+  if (leader === id && isAlone) return surprisingFact('held', values);
+  if (!isOpen(world, id, leader)) return surprisingFact('holds', values);
   const receivers = followersOf(world, leader).filter((each) => isOpen(world, leader, each));
   if (!commitsAlone(world) && !isQuorum(configOf(world, leader), receivers)) return old;
-  return say(leader === id ? 'because.proposes' : 'because.forwards', values);
+  return fact(leader === id ? 'because.proposes' : 'because.forwards', values);
 }

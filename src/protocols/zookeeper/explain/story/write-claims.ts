@@ -5,6 +5,7 @@ import type { RuleId } from '../../../../engine/kernel/protocol';
 import type { Sentence } from '../../../../engine/kernel/sentence';
 import { last, lowerBound } from '../../../../engine/kernel/vector';
 import { hasCutLink, isRunning, nameIn, processOf, type World } from '../../../../engine/kernel/world';
+import { statedAs } from '../../../shared/proved';
 import { about } from '../../../shared/story';
 import { unawaitedFar } from '../../../shared/timing-claim';
 import { isSame } from '../../model/memory';
@@ -28,7 +29,7 @@ import {
   overviewOf,
   reachesQuorum,
 } from './overview';
-import { claimOf, say, surprise } from './say';
+import { claimOf, fact, factClaim, say, surprise, surprisingFact } from './say';
 import { sendersTo } from './tallies';
 
 /** Whether a leader runs that can commit something now. */
@@ -44,7 +45,7 @@ export function cutOffClaim(world: World<ZooKeeper>): Claim | null {
   if (leader === null || processOf(world, leader.id)?.status !== 'up' || canCommit(world)) return null;
   const within = reachedBy(world, leader.id);
   const name = nameIn(world, leader.id);
-  const told = claimOf('cutOff', leader.id, { name }, { isKey: true, about: about(leader.id), next: remedy(world) });
+  const told = factClaim('cutOff', leader.id, { name }, { isKey: true, about: about(leader.id), next: remedy(world) });
   if (config.groups !== null) return { ...told, because: whyMajority(config) };
   // Earlier writes can have ACKs from before the cut. If the cut stops only one direction, their followers can still answer.
   const coming = sendersTo(world, leader.id);
@@ -60,7 +61,7 @@ export function cutOffClaim(world: World<ZooKeeper>): Claim | null {
     return {
       ...told,
       ...(isLast && { kind: 'lastAcks', says: say('claim.lastAcks', { name }) }),
-      because: say(isLast ? 'because.lastAcks' : 'because.cutOff', {
+      because: (isLast ? say : fact)(isLast ? 'because.lastAcks' : 'because.cutOff', {
         have: within.length,
         of: config.voters.length,
         ...withoutObservers(config),
@@ -68,7 +69,7 @@ export function cutOffClaim(world: World<ZooKeeper>): Claim | null {
     };
   const values = { zxid: shortZxid(stuck), have: within.length, need: quorumSize(config) };
   const countedSlot = lowerBound(leader.context.stable.history, ({ zxid }) => zxid >= stuck);
-  return { ...told, countedSlot, because: surprise('stuck', values), next: whyOpen(leader.id, stuck) };
+  return { ...told, countedSlot, because: surprisingFact('stuck', values), next: whyOpen(leader.id, stuck) };
 }
 
 const whyOpen = (leader: ProcessId, zxid: Zxid): Question => ({
@@ -110,8 +111,8 @@ export function strandedClaim(world: World<ZooKeeper>, beforeEvent?: () => World
     leader: nameIn(world, leader.id),
     ...withoutObservers(config),
   };
-  return claimOf('stranded', count === 1 ? first : null, values, {
-    ...(kind === 'unheard' && { because: surprise('stranded', values) }),
+  return factClaim('stranded', count === 1 ? first : null, values, {
+    ...(kind === 'unheard' && { because: surprisingFact('stranded', values) }),
     about: about(...stranded),
     next: remedy(world),
   });
@@ -137,7 +138,7 @@ export function bannedClaim(world: World<ZooKeeper>): Claim | null {
     epoch,
     ...withoutObservers(world.setup.config),
   };
-  return claimOf('banned', banned.length === 1 ? first : null, values, {
+  return factClaim('banned', banned.length === 1 ? first : null, values, {
     about: about(...banned, leader.id),
   });
 }
@@ -166,7 +167,7 @@ export function pendingClaim(world: World<ZooKeeper>, isNewsOld: () => boolean):
   const { zxid } = proposal.txn;
   const name = nameIn(world, leader.id);
   if (others.length > 0)
-    return claimOf('several', null, { name }, { about: about(leader.id), chapter: writeChapter(world, zxid) });
+    return factClaim('several', null, { name }, { about: about(leader.id), chapter: writeChapter(world, zxid) });
   if (config.groups !== null) return null;
   const need = quorumSize(config);
   const have = disksWith(world, zxid);
@@ -175,7 +176,7 @@ export function pendingClaim(world: World<ZooKeeper>, isNewsOld: () => boolean):
     // If the client asked the leader itself, the page has said this with the request.
     const wasSent = proposal.txn.origin?.server === leader.id;
     if (proposal.txn.origin === null || (wasSent && !isNewsOld())) return null;
-    return claimOf(
+    return factClaim(
       'proposed',
       leader.id,
       { ...values, wasSent },
@@ -188,7 +189,7 @@ export function pendingClaim(world: World<ZooKeeper>, isNewsOld: () => boolean):
   }
   const isEnough = have.length >= need;
   return claimOf(isEnough ? 'unheard' : 'pending', null, isEnough ? values : { ...values, have: have.length }, {
-    because: say('because.unheard', values),
+    because: fact('because.unheard', values),
     chapter: writeChapter(world, zxid),
     about: about(...have),
     next: whyOpen(leader.id, zxid),
@@ -215,15 +216,15 @@ export function commitClaim(world: World<ZooKeeper>, leader: ProcessId, text: st
   // An old leader can still find ACKs in its queue. That is no write of the new one.
   const chapter = overviewOf(world).leader?.id === leader ? writeChapter(world, zxid) : null;
   if (txn?.body.type === 'error')
-    return claimOf('refused', null, { zxid: text, error: txn.body.error }, { chapter, about: about(leader) });
+    return factClaim('refused', null, { zxid: text, error: txn.body.error }, { chapter, about: about(leader) });
   if (allowsTwoQuorums(world)) {
     const values = { zxid: text, name: nameIn(world, leader), list: listOf(world, leader) };
-    return claimOf('ownQuorum', leader, values, { chapter, about: about(leader) });
+    return factClaim('ownQuorum', leader, values, { chapter, about: about(leader) });
   }
   const told = { ...safetyClaim(world, zxid), chapter };
   const isLate =
     told.kind === 'committed' && needsDisks(world) && !isQuorum(configOf(world, leader), reachedBy(world, leader));
-  return isLate ? { ...told, because: surprise('lateAcks', { name: nameIn(world, leader) }) } : told;
+  return isLate ? { ...told, because: surprisingFact('lateAcks', { name: nameIn(world, leader) }) } : told;
 }
 
 /** Whether a crash can undo a committed write. Without one of its rules, a leader commits before enough disks have it. */
@@ -236,12 +237,13 @@ function safetyClaim(world: World<ZooKeeper>, zxid: Zxid): Claim {
   const risk = isSafe ? (whyNotLasting(rulesOff) ?? newerEpochWithout(world, zxid)) : null;
   if (risk !== null) return claimOf('onlyCommitted', null, values, { because: risk, about: about(...config.voters) });
   const counted = { ...values, have: have.length, ...withoutObservers(config) };
-  return claimOf(isSafe ? 'committed' : 'unsafe', null, isSafe ? values : counted, {
+  const told = claimOf(isSafe ? 'committed' : 'unsafe', null, isSafe ? values : counted, {
     because: isSafe ? whyCommitted(world, zxid) : (ruleOff(rulesOff) ?? say('because.unsafe')),
     ...(!isSafe && { zxid }),
     about: about(...config.voters),
     terms: [say('term.zxid'), ...(isSafe ? whatMayFail(world) : [])],
   });
+  return isSafe ? statedAs('zookeeper.story.claim.onlyCommitted', told) : told;
 }
 
 /** Prepared or erased disks can leave a voter with a newer epoch and without this write. Its vote would beat all others. */

@@ -6,7 +6,7 @@ import type { Sentence } from '../../../../engine/kernel/sentence';
 import { toArray } from '../../../../engine/kernel/vector';
 import { notesIn } from '../../../../engine/scenario/play';
 import { tell } from '../../../../engine/story/telling';
-import { say } from '../../explain/story/say';
+import { fact, say } from '../../explain/story/say';
 import { story } from '../../explain/story/story';
 import { toldIn } from './told-in';
 
@@ -88,7 +88,7 @@ describe('the exact words of the ZooKeeper story', () => {
     const performance = performanceOf(readFileSync(new URL('../../scenarios/rec-5.txt', import.meta.url), 'utf8'));
     const heal = toArray(performance.trace.interventions).find(({ act }) => act.type === 'heal');
     const scene = toArray(tell(performance.trace, story).scenes).find(({ step }) => step === heal?.step);
-    expect(scene?.claim.because).toEqual(say('because.heal.some'));
+    expect(scene?.claim.because).toEqual(fact('because.heal.some'));
     // A note would replace this claim.
     expect(notesIn(performance).filter(({ step }) => step === heal?.step)).toEqual([]);
   });
