@@ -23,8 +23,12 @@ async function openRun(page: Page, scenario: string): Promise<void> {
   await untilOpened(page);
 }
 
-/** Deletes a branch, a run and the code of a rule. */
+/** Deletes a stop of a lecture, a branch, a run and the code of a rule. */
 export async function fillBin(page: Page): Promise<Omit<ScreenSample, 'seen'>> {
+  await page.goto('/#teach');
+  const buffer = Buffer.from('---\nversion: 2\ntitle: Week 3\n---\n\n## slide: Quorums 过半\n\n## slide: Terms\n');
+  await page.getByTestId('lecture-open').setInputFiles({ name: 'mine.md', mimeType: 'text/markdown', buffer });
+  await page.getByTestId('lecture-remove').click();
   await openRun(page, 'main-job');
   for (const key of ['End', 'ArrowLeft', 'k']) await page.keyboard.press(key);
   await openBranches(page);
@@ -58,5 +62,9 @@ export async function restoredOn(page: Page): Promise<ScreenSample['seen']> {
   const code = await page.locator('.cm-content').innerText();
   await openRun(page, 'session-stale-read');
   await (await savedRunButtons(page)).first().waitFor();
-  return { kinds, code, names: (await page.locator('.find-own strong').allTextContents()).sort() };
+  const names = (await page.locator('.find-own strong').allTextContents()).sort();
+  await page.goto('/#teach');
+  await page.getByTestId('lecture-list').getByRole('link').click();
+  await page.getByTestId('lecture-editor').waitFor();
+  return { kinds, code, names, stops: await page.locator('.lecture-stops > li').count() };
 }
