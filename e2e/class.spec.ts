@@ -113,7 +113,7 @@ test('a clicker gives a lecture to three phones', async ({ browser }) => {
 
     // More presses than the rest of the lesson needs.
     for (let i = 0; i < 20; i++) await press('PageDown');
-    await slowly(cat.getByTestId('class-ended')).toContainText('You have no wrong answer.');
+    await slowly(cat.getByTestId('class-ended')).toContainText('You have no wrong answer to a question');
     const [download] = await Promise.all([
       projector.waitForEvent('download'),
       projector.getByTestId('class-csv').click(),

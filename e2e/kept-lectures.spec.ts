@@ -79,6 +79,7 @@ test('votes outlast an edit in another tab, and a talk after the end begins a ne
   const answer = async (option) => {
     await phone.goto(await page.getByTestId('qr-code').getAttribute('data-link'));
     await press('PageDown');
+    await press('PageDown');
     await phone.getByTestId('class-option').nth(option).click();
     await slowly(page.getByTestId('class-count')).toHaveText('1 of 1 have answered');
   };
@@ -86,7 +87,8 @@ test('votes outlast an edit in another tab, and a talk after the end begins a ne
     await page.goto(`${address}#class`);
     await page.getByTestId('class-begin').click();
     const code = await page.getByTestId('class-code').innerText();
-    await openLecture(page, 'One', `${vote}\n## slide: Typo\n`, address);
+    const afterRun = vote.replace('answer 2', 'open main-leader-dies\nbefore crash leader\nask\nanswer 2');
+    await openLecture(page, 'One', `${afterRun}\n## slide: Typo\n`, address);
     const other = await context.newPage();
     await other.goto(page.url());
     await present(page);
@@ -97,8 +99,7 @@ test('votes outlast an edit in another tab, and a talk after the end begins a ne
     await expect(page).toHaveURL(/stop=2/);
     await press('PageDown');
     await slowly(page.getByTestId('class-votes')).toHaveText(['1', '0']);
-    await press('PageDown');
-    await press('PageDown');
+    for (let left = 3; left > 0; left--) await press('PageDown');
     await slowly(phone.getByTestId('class-ended')).toBeVisible();
     await other.getByTestId('lecture-headline').fill('After the end');
     await backToEditor(page);
@@ -121,6 +122,19 @@ test('votes outlast an edit in another tab, and a talk after the end begins a ne
     expect(readFileSync(await download.path(), 'utf8')).toMatch(
       /answered\r\nOne,2,Which\?,1,'?-1,0,1,1\r\nOne,2,Which\?,1,2\*3 < 7,1,0,1\r\n$/,
     );
+
+    await page.getByTestId('class-end').click();
+    await other.goto(`${address}#class`);
+    await other.getByTestId('class-begin').click();
+    const third = await other.getByTestId('class-code').innerText();
+    await other.goBack();
+    await present(other);
+    await slowly(other.getByTestId('class-count')).toBeVisible();
+    await page.goto(`${address}#teach`);
+    await page.goto(`${address}#class`);
+    await expect(page.getByTestId('class-code')).toHaveText(third);
+    await slowly(other.getByTestId('class-trouble')).toBeVisible();
+    await expect(other.getByTestId('class-count')).toBeHidden();
   } finally {
     await phone.context().close();
     close();

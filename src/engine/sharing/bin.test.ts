@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { eraseRecord, filesInBin, moveToBin, readBin, restoreRecord } from './bin';
+import { eraseParts, eraseRecord, filesInBin, moveToBin, readBin, restoreRecord } from './bin';
 import { browserShelf } from './shelf';
 import { fakeStorage, leaveRoom } from './storage-fixture';
 
@@ -44,6 +44,15 @@ describe('the bin', () => {
     expect(readBin(shelf).value.map(({ entries }) => entries)).toEqual([{ a: 'new' }]);
   });
 
+  it('erases the parts of work, and their parts', () => {
+    const { shelf, remove, titles } = setUp();
+    remove('a', { partOf: 'version' });
+    remove('b', { ids: ['version'], partOf: 'lecture' });
+    remove('c', { partOf: 'another' });
+    eraseParts(shelf, [{ ids: ['lecture'] }]);
+    expect(titles()).toEqual(['c']);
+  });
+
   it('keeps a record that its restorer refuses', () => {
     const { shelf, remove, titles } = setUp();
     const problem = { id: 'gone', values: {} };
@@ -79,6 +88,19 @@ describe('a full storage', () => {
     const both = ['a', 'b'].map((key) => ({ kind: 'note', title: key, keys: [key] }));
     expect(moveToBin(shelf, both).reason).toBe('full');
     expect({ ...storage }).toEqual(before);
+  });
+
+  it('keeps a record whose room a failed restore has taken', () => {
+    const { storage, shelf, remove, titles } = setUp();
+    const [{ id }] = remove('a').value;
+    leaveRoom(storage, 0);
+    const givesUp = () => {
+      shelf.writeText('a', long('x'));
+      shelf.remove('a');
+      return { id: 'gone', values: {} };
+    };
+    restoreRecord(shelf, id, givesUp);
+    expect(titles()).toEqual(['a']);
   });
 
   it('restores work into the room of its own record', () => {

@@ -41,7 +41,7 @@ export function ClassTalk({ session, lesson, stop: at, moveTo }: ClassTalkProps)
   const isReplaced = useStore(store, ({ link }) => link === 'replaced');
   const result = useStore(store, (state) => {
     const poll = shownPoll(state.class);
-    return poll?.phase === 'open' ? null : poll;
+    return poll?.phase === 'open' || state.link === 'replaced' ? null : poll;
   });
   const hasVotes = useStore(store, (state) => {
     const poll = shownPoll(state.class);

@@ -51,9 +51,10 @@ export function giveClass(secret: string | null): LecturerSession {
 /** The class that this tab gives or has just ended, or else the running one of this browser. */
 export function presentClass(): LecturerSession | null {
   const { session } = giving.getState();
-  if (session !== null && isRecent(session.store.getState().class, Date.now())) return session;
+  const [own, stored] = [session?.store.getState().class, readClass(classShelf)];
+  const hasSuccessor = own?.isEnded && stored !== null && stored.startedAt > own.startedAt;
+  if (own && isRecent(own, Date.now()) && !hasSuccessor) return session;
   closeSession();
-  const stored = readClass(classShelf);
   return stored !== null && isRunning(stored, Date.now()) ? giveClass(null) : null;
 }
 

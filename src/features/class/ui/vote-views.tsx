@@ -9,17 +9,20 @@ import { JoinCode, type OfSession, Trouble } from './join-code';
 /** How many are there, or have answered. Only this changes with each answer. */
 export function Attendance({ session }: OfSession): JSX.Element {
   const t = useWords();
-  const { class: state, phones } = useStore(session.store);
+  const { class: state, phones, link } = useStore(session.store);
   const poll = shownPoll(state);
   const count = poll === null ? 0 : answeredIn(poll);
   return (
     <span className="class-attendance">
       <Trouble session={session} />
-      <span data-testid="class-count">
-        {poll === null
-          ? t('class.present', { count: phones })
-          : t('class.answered', { count, all: Math.max(count, phones) })}
-      </span>
+      {/* Only the tab that has the class knows its counts. */}
+      {link !== 'replaced' && (
+        <span data-testid="class-count">
+          {poll === null
+            ? t('class.present', { count: phones })
+            : t('class.answered', { count, all: Math.max(count, phones) })}
+        </span>
+      )}
       {state.room !== null && <b>{shownCode(state.room)}</b>}
     </span>
   );

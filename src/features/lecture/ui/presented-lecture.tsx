@@ -4,6 +4,7 @@ import { LessonView } from '../../course/ui/lesson-view';
 import { useFollow } from '../../course/ui/use-course';
 import { type OwnStop, OwnStopContext } from '../../present/ui/own-stop';
 import { differsOnlyInComments, type LectureStop, withStops } from '../model/lecture';
+import { withSameRun } from '../model/same-run';
 import type { Editing } from './use-editing';
 
 interface PresentedLectureProps {
@@ -19,7 +20,7 @@ export function PresentedLecture({ id, editing, isSaved }: PresentedLectureProps
   // A new lesson would restart the slide, and reach all phones, at each key.
   const [shown, setShown] = useState({ lecture, lesson: withoutComments(lesson) });
   const isCurrent = differsOnlyInComments(shown.lecture, lecture);
-  const current = isCurrent ? shown : { lecture, lesson: withoutComments(lesson) };
+  const current = isCurrent ? shown : withSameRun(shown, { lecture, lesson: withoutComments(lesson) }, at);
   if (!isCurrent) setShown(current);
   const idOf = (stop: LectureStop): string => `${id}/${stop.id}`;
   const stop = lecture.stops[at] as LectureStop;

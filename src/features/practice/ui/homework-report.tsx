@@ -49,12 +49,12 @@ export function HomeworkReport({ name, graded }: { readonly name: string; readon
       <PasteCodes id={assignment?.id ?? ''}>
         <OpenFiles label={t('gradebook.code.open')} />
       </PasteCodes>
-      <p role="status" data-testid="study-graded">
-        {t('gradebook.code.graded', { isBusy, done: students.length, all: accepted.length, rejected: rejected.length })}
-      </p>
       {twice.length > 0 && (
         <Notice tone="warning">{t('gradebook.list.gradedTwice', { names: twice, namesCount: twice.length })}</Notice>
       )}
+      <p role="status" data-testid="study-graded">
+        {t('gradebook.code.graded', { isBusy, done: students.length, all: accepted.length, rejected: rejected.length })}
+      </p>
       <CodeRemarks homework={homework} remarks={rejected} kind="rejected" />
       {notes.length > 0 && <p>{t('gradebook.code.notes')}</p>}
       <CodeRemarks homework={homework} remarks={notes} kind="noted" />
