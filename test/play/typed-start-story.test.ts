@@ -36,6 +36,20 @@ describe('the conclusion of a typed start', () => {
       'S3 leads term 6. | S3 won because it timed out first.',
     ],
     [
+      'blames the log of a rival that has asked for an old term',
+      `${raft}; seed: 22; start: none`,
+      'S1: {term: 1, log: [1]}, S2: {term: 5, log: [1, 5]}, S3: {term: 7, log: [1, 4]}',
+      'start S2; run 1ms; timer S2 electionTimeout in 0ms; run 9ms; start S1; run settled',
+      'S2 leads term 6. | Of its voters, only S2 had a log new enough to win. S3 was down.',
+    ],
+    [
+      'blames the term of a rival if a majority is past it',
+      raft,
+      'S1: {term: 1, log: [1]}, S2: {term: 5, log: [1]}, S3: {term: 5, log: [1]}',
+      `run 1ms; timer S1 electionTimeout in 0ms; run 30ms; ${timeOut}`,
+      'S3 leads term 6. | S1 asked earlier, but its term was too old.',
+    ],
+    [
       'names the leader before the repair',
       raft,
       logs(8, '5, 6, 7', '5, 8', '5, 8'),
@@ -158,6 +172,12 @@ describe('the story of a typed start', () => {
     );
     expect(conclusion).toContain('In three slots, an accepted value was not chosen.');
   });
+});
+
+it('Fast Paxos counts no votes after a classic ballot', () => {
+  const disks = [1, 2, 2].map((ballot, i) => `A${i + 1}: {promised: 3, accepted: ${vote(ballot, 'b')}}`).join(', ');
+  const { story } = told('protocol: fast-paxos; acceptors: 3; seed: 32', disks, 'run 1ms; P2 propose x; run settled');
+  expect(story).toContain('P2 proposes b in ballot 4. | The newest votes that it has heard of are all for this value.');
 });
 
 describe('the warning about a typed start', () => {

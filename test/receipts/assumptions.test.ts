@@ -58,7 +58,7 @@ it('calls a write dropped once its last copy is gone, and a confirmed one lost o
 
 it.each([
   ['wipe O', 'en', '“buy 2 items” is partly lost: O lacks its part.'],
-  ['wipe O S', 'en', '“buy 2 items” is partly lost: two parts are missing.'],
+  ['wipe O S', 'en', '“buy 2 items” is partly lost: two processes lack it.'],
   ['wipe O', 'zh-CN', '“买 2 件”在 O 上的那份丢了。'],
 ])('says where an order is lost after %s, in %s', (wipe, language, expected) => {
   const { trace, entry } = runOf('protocol: saga', `O order 2; run settled; ${wipe}`);

@@ -89,6 +89,29 @@ describe('after a broken assumption, the story', () => {
     expect(told).not.toContain('Outside');
   });
 
+  it('does not take a reused ballot for the one that has led', () => {
+    const lines = 'leader propose v1; run 400ms; wipe S2; start S2; rest; S1 propose v2; run 15ms';
+    expect(story('protocol: multi-paxos, seed: 37001', lines)).not.toContain('no longer leads');
+  });
+
+  it('does not take a new order with an old number for a repeated call', () => {
+    const told = story('protocol: saga', 'O order 2; run applied S; wipe O; start O; rest; O order 1; rest');
+    expect(told).toContain('S already has a record of order 1, and changes nothing. | That record is of an earlier');
+    expect(told).not.toContain('again');
+  });
+
+  it('knows the outcome once all participants have aborted and the coordinator is dead', () => {
+    const lines = 'C transfer 10; run preCommitted P2; crash C; wipe P2; start P2; rest';
+    expect(story('protocol: three-phase-commit, config: {variant: skeen}', lines)).not.toContain('no known outcome');
+  });
+
+  it('names a lost write, and not the member list before it', () => {
+    const forced = 'crash S1 S2 S3; run 1s; restart S4 S5 with voters S4 S5; rest; leader set x 2; rest';
+    expect(story('protocol: raft, servers: 5', `${forced}; start S1 S2 S3; rest; run 2s`)).toMatch(
+      /Conclusion \| [^|]*x = 2 was committed/,
+    );
+  });
+
   it('ends on the lost write, and not on the server that drops it later', () => {
     const lost = 'A create /n1; run 25ms; wipe S3; start S3; run 8ms; wipe S2; start S2; run 400ms; crash S2';
     expect(story('servers: 3, seed: 1020, clients: {A: {}, B: {}}', lost)).toMatch(

@@ -2,7 +2,7 @@ import { hasBrokenAssumption } from '../../../engine/contract/broken-assumptions
 import { isHoldBack } from '../../../engine/contract/crash-point';
 import type { Claim, OwnVerb, Past, Story, StorySentence } from '../../../engine/contract/story';
 import type { Act } from '../../../engine/kernel/act';
-import { processId, type StepIndex } from '../../../engine/kernel/ids';
+import { type ProcessId, processId, type StepIndex } from '../../../engine/kernel/ids';
 import type { Violation } from '../../../engine/kernel/protocol';
 import { newlyBroken, rewind, worldAt } from '../../../engine/kernel/run';
 import type { Sentence } from '../../../engine/kernel/sentence';
@@ -13,7 +13,7 @@ import { unusual } from '../../shared/key-sentences';
 import { provedIf, statedAs } from '../../shared/proved';
 import { ringOf } from '../../shared/ring';
 import { about, alarm, claim, ifDies, news } from '../../shared/story';
-import { type Milestone, orderService, type Shop } from '../model/state';
+import { type Milestone, orderService, recordOf, type Shop } from '../model/state';
 import { amountCause } from './amount-cause';
 import { buttons } from './buttons';
 import { place, tokens } from './cards';
@@ -23,7 +23,7 @@ import { portrait } from './portrait';
 import { receipts } from './receipts';
 import { remedy } from './remedy';
 import { result } from './result';
-import { diskOf, say, writeRequest } from './situation';
+import { diskOf, fact, say, writeRequest } from './situation';
 
 export const story: Story<Shop> = {
   buttons,
@@ -179,9 +179,26 @@ export function milestoneClaim(
     // Retries can go on forever, and only the first is news.
     ...(milestone !== 'retried' && { step }),
   });
+  if (milestone === 'repeated' && hasRecordOfNamesake(past, process, facts.order))
+    return {
+      ...told,
+      says: say('story.stated.repeated', values),
+      because: unusual(fact('story.why.namesake', values)),
+    };
   // The amount can have been frozen on a disk that is gone.
   return milestone === 'confirmed' ? statedAs('sagas.story.stated.confirmed', told) : told;
 }
+
+/** With an empty disk, the order service uses its numbers again. A service can then have the record of an earlier order. */
+function hasRecordOfNamesake(past: Past<Shop>, service: ProcessId, order: unknown): boolean {
+  const newest = toArray(past.milestones).findLast(
+    ({ milestone, facts }) => beginnings.includes(milestone) && facts.order === order,
+  );
+  if (newest === undefined || !hasBrokenAssumption(past, newest.step)) return false;
+  return recordOf(diskOf(worldAt(past, newest.step), service), Number(order)) !== undefined;
+}
+
+const beginnings: readonly string[] = ['begun', 'placed', 'placedAlone'];
 
 /** An alarm has the amounts of its step, so it ends when the service commits again. */
 function alarms(past: Past<Shop>): readonly Claim[] {

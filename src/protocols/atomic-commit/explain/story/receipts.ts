@@ -5,7 +5,7 @@ import type { ProcessId, StepIndex } from '../../../../engine/kernel/ids';
 import { mapGet, mapSet, type PersistentMap } from '../../../../engine/kernel/persistent-map';
 import { actorOf } from '../../../../engine/kernel/run';
 import { toArray } from '../../../../engine/kernel/vector';
-import type { ClientRequest } from '../../../../engine/kernel/world';
+import { type ClientRequest, isRunning } from '../../../../engine/kernel/world';
 import { foldSteps } from '../../../shared/receipts/fold-steps';
 import { isConfirmed, partlyGone, wipedSince } from '../../../shared/receipts/request-history';
 import { transactionId } from '../../model/messages';
@@ -50,9 +50,10 @@ function fateOf(past: CommitPast, asked: ClientRequest<AtomicCommit>): Fate | nu
   if (count > 0) return { type: 'blocked', count };
   // In 3PC, one abort settles nothing while a process with PreCommit can still commit by its timeout.
   // Nor does it after a loss of data, because the process that aborts may have voted Yes.
+  const haveAllDecided = participants.every((each) => decisionsOf(each).length > 0);
   const mayCommit = (each: CommitProcess): boolean =>
     decisionsOf(each).length === 0 &&
-    ((isOutsideAssumptions(past) && knowsOf(each, tx)) ||
+    ((isOutsideAssumptions(past) && knowsOf(each, tx) && (isRunning(each) || !haveAllDecided)) ||
       events.some(
         ({ process, type, step }) =>
           process === each.id && type === 'precommit' && !hasStoppedSince(past, each.id, step),

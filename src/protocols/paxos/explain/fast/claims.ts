@@ -152,9 +152,10 @@ function proposes(past: FastPast, reached: Milestone, values: Facts): Claim | nu
   );
   const { votes = [], have = 0, least = 0 } = found?.type === 'because' ? found.facts : {};
   const known = votes as readonly string[];
-  const isPossible = Number(have) >= Number(least);
-  const kind = known.length === 0 ? 'proposes' : isPossible ? 'possible' : known.length === 1 ? 'onlyValue' : 'pickAny';
   const wasClassic = found?.type === 'because' && found.rule === 'takes-newest-value';
+  // After a classic ballot, its only value wins however few have reported it.
+  const isCounted = Number(have) >= Number(least) && !(wasClassic && known.length === 1);
+  const kind = known.length === 0 ? 'proposes' : isCounted ? 'possible' : known.length === 1 ? 'onlyValue' : 'pickAny';
   // `have` counts the value that the rules demand. Without one of them, the proposer can take another.
   const isOwn = (kind === 'possible' || kind === 'onlyValue') && !known.includes(`${facts.value}: ${have}`);
   const because = isOwn

@@ -27,10 +27,12 @@ function whyGivenUp({ head: { world } }: Past<MultiPaxos>, { process, step }: Mi
   return count > 0 ? unusual(fact('because.stillWaits', { count })) : fact('because.givesUp');
 }
 
+/** A server that has lost its disk can use a ballot again, so only its newest attempt counts. */
 const hasLed = ({ milestones }: Past<MultiPaxos>, { process, facts }: Milestone): boolean =>
-  [...slice(milestones)].some(
-    (each) => each.milestone === 'leads' && each.process === process && each.facts.ballot === facts.ballot,
-  );
+  [...slice(milestones)].findLast(
+    (each) =>
+      ['prepared', 'leads'].includes(each.milestone) && each.process === process && each.facts.ballot === facts.ballot,
+  )?.milestone === 'leads';
 
 /** The last client that has lost its slot to the value of another leader. */
 export function lostValue({ head: { world } }: Past<MultiPaxos>): Claim | null {

@@ -149,7 +149,7 @@ function missingEntry(past: Past<Raft>, { step, facts }: Broken): Missing | null
   let found: Missing | null = null;
   for (const each of toArray(past.milestones)) {
     const until = Number(each.facts.index);
-    if (found !== null || each.step > step) break;
+    if (writeIn(found?.command ?? undefined) !== null || each.step > step) break;
     if (each.milestone !== 'committed' || until < index) continue;
     const log = logAt(past, each.step, each.process);
     if (termAt(log, index) !== term || agreeAt(log, own, index)) continue;

@@ -146,14 +146,15 @@ function whyWon(
   );
   if (outdated !== undefined) return fact('won.log', { rival: nameIn(past, outdated.by) });
   // A server that the start has left behind asks for a term that is over.
-  const { newestEra } = beforeRun(past.setup);
-  const rival = earlier.find((each) => each.term === term || (!followsFailure && each.term <= newestEra));
+  const before = beforeRun(past.setup);
+  const rival = earlier.find((each) => each.term === term || (!followsFailure && each.term <= before.newestEra));
   const world = worldAt(past, step - 1);
+  if (rival?.term !== term && !followsFailure && hasOnlyFitLog(world, winner)) return fact('won.onlyLog', { name });
   if (rival !== undefined) {
     const wasAlone = !reachesMajority(worldAt(past, rival.step), rival.by);
-    const cause = wasAlone ? 'cut' : processOf(world, rival.by)?.status === 'up' ? 'votes' : 'stopped';
+    const isUp = processOf(world, rival.by)?.status === 'up';
+    const cause = before.isKnown(rival.term + 1) ? 'term' : wasAlone ? 'cut' : isUp ? 'votes' : 'stopped';
     return fact('won.votes', { rival: nameIn(past, rival.by), cause });
   }
-  if (!followsFailure && hasOnlyFitLog(world, winner)) return fact('won.onlyLog', { name });
-  return followsFailure ? say('won.again', { name, failed: term - 1 }) : fact('won.first', { name });
+  return followsFailure ? say('won.again', { name, failed: term - 1 }) : say('won.first', { name });
 }
