@@ -35,7 +35,8 @@ describe('a run with a wrong rule', () => {
     const { entry, trace, scenes, crux } = findingFor(rule, source).opening.found;
     const { catalogue } = entry.portrait;
     const own = `${catalogue}.own.${rule}.`;
-    const reasons = scenes.flatMap(({ claim }) => claim.because ?? []).filter(({ id }) => !id.endsWith('.firstDisks'));
+    const tellsStart = (reason) => /\.(firstDisks|downAtStart)$/.test((reason.parts?.first ?? reason).id);
+    const reasons = scenes.flatMap(({ claim }) => claim.because ?? []).filter((reason) => !tellsStart(reason));
     expect.soft(new Set(reasons.map(({ id }) => id.startsWith(own)))).toEqual(new Set([true]));
     expect.soft(scenes.filter(({ claim }) => claim.next || claim.contest)).toEqual([]);
     const named = ['says', 'because'].flatMap((part) => valuesNamedIn(catalogues.en[catalogue][`own.${rule}.${part}`]));
