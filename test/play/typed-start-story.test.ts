@@ -50,6 +50,13 @@ describe('the conclusion of a typed start', () => {
       'S3 leads term 6. | S1 asked earlier, but its term was too old.',
     ],
     [
+      'does not credit the absence of a newer log if another one has taken part',
+      'protocol: raft; servers: 5; start: none',
+      logs(2, '1, 2', '1, 2', '1', '1', '1'),
+      `start S2 S3 S4 S5; ${timeOut}`,
+      'S3 leads term 3. | S3 won because it timed out first. S2 has dropped a conflicting entry.',
+    ],
+    [
       'names the leader before the repair',
       raft,
       logs(8, '5, 6, 7', '5, 8', '5, 8'),

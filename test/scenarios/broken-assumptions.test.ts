@@ -112,6 +112,17 @@ describe('after a broken assumption, the story', () => {
     );
   });
 
+  it('does not credit the id for a win with a forced list', () => {
+    const lines = 'leader create /n1; rest; crash all; start S3 with voters S3; start S1 S2; rest';
+    expect(story('servers: 3', lines)).not.toMatch(/Conclusion.* id won/);
+  });
+
+  it('does not let an erased amount seem repaired after a restart', () => {
+    expect(story('protocol: tcc', 'O order 2; run confirming O; wipe A; start A; run 1s')).toContain(
+      'Conclusion | A had 40 available before its loss, and has 0 now.',
+    );
+  });
+
   it('ends on the lost write, and not on the server that drops it later', () => {
     const lost = 'A create /n1; run 25ms; wipe S3; start S3; run 8ms; wipe S2; start S2; run 400ms; crash S2';
     expect(story('servers: 3, seed: 1020, clients: {A: {}, B: {}}', lost)).toMatch(

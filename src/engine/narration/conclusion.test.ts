@@ -176,7 +176,7 @@ rule('outside the assumptions, it gives only a proved reason and makes no predic
   [
     zookeeper,
     'crash all; start S3 with voters S3; run 1s; crash S3; start all',
-    /^S3 leads epoch 3\. \| Among its voters, S3 had seen the newest epoch/,
+    /^S3 leads epoch 3\. \| Writes stopped/,
   ],
   [zookeeper, 'wipe S1; start S1; rest; S3 create /a', /^Write 1\.1 is committed\. \| $/],
   [

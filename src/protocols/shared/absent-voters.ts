@@ -13,7 +13,7 @@ interface Election<P extends ProtocolTypes> {
   newer?(server: Process<P>): Absent['newer'];
 }
 
-/** Who could not take part in the election that ends in this world. If some have a better disk than the winner, only the best one. */
+/** Who could not take part in the election that ends in this world. If only they have a better disk than the winner, only the best one. */
 export function absentVoters<P extends ProtocolTypes>(world: World<P>, election: Election<P>): Absent | null {
   const { winner, voters, formerLeader, compare, newer } = election;
   const sides = sidesOf(world, 1);
@@ -25,7 +25,10 @@ export function absentVoters<P extends ProtocolTypes>(world: World<P>, election:
   const best = absent.toSorted(compare).at(-1);
   if (best === undefined) return null;
   const cause = causeOf(best) ?? 'mixed';
-  if (compare(best, winner) > 0) return { processes: [best.id], cause, newer: newer?.(best) ?? 'log' };
+  // If a better disk has taken part and lost, the absence of another one explains nothing.
+  const isBetter = (each: Process<P>): boolean => voters.includes(each.id) && compare(each, winner) > 0;
+  const hasBeatenBetter = world.processes.some((each) => isBetter(each) && causeOf(each) === null);
+  if (isBetter(best) && !hasBeatenBetter) return { processes: [best.id], cause, newer: newer?.(best) ?? 'log' };
   // Its loss is the reason for the election, and the story has just told that.
   if (absent.every(({ id }) => id === formerLeader)) return null;
   const isAlike = absent.every((each) => causeOf(each) === cause);

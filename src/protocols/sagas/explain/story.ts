@@ -41,8 +41,8 @@ export const story: Story<Shop> = {
   period: (world) => say(`story.period.${diskOf(world, orderService).calls.length > 0 ? 'open' : 'quiet'}`),
   result,
   harm(past) {
-    const [present] = alarms(past);
-    return present ? { says: present.says, because: null } : null;
+    const says = alarms(past)[0]?.says ?? erasedAmount(past);
+    return says && { says, because: null };
   },
   standing({ head: { world } }) {
     // A frozen service has not saved the orders that wait for it.
@@ -243,6 +243,17 @@ function statedHarm(
   return right === facts.found
     ? say('story.stated.noRecords', values)
     : say('story.broken.counted-once', { ...values, right });
+}
+
+/** What a service had before its disk was erased, and what it has now. Null unless that has caused the newest violation. */
+function erasedAmount(past: Past<Shop>): Sentence | null {
+  const violation = last(past.violations);
+  const occurrence = violation && at(past.steps, violation.step)?.occurrence;
+  if (!violation || occurrence?.type !== 'act' || occurrence.act.type !== 'wipe') return null;
+  const service = processId(Number(violation.facts.service));
+  const [had, has] = [worldAt(past, violation.step - 1), past.head.world].map((world) => diskOf(world, service).free);
+  const isErased = violation.invariant === 'counted-once' && occurrence.act.process === service && had !== has;
+  return isErased ? say('story.stated.erased', { service: nameIn(past, service), had: had ?? 0, has: has ?? 0 }) : null;
 }
 
 const deductions: readonly string[] = ['applied', 'confirmed'];

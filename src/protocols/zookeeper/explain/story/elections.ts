@@ -79,6 +79,8 @@ function whyWon(past: Milestones, world: World<ZooKeeper>, winner: ProcessId, ep
   const context = contextOf(processOf(world, winner));
   if (context === null) return null;
   const { config, election } = context;
+  // With a list of its own, the winner has not counted the same votes as the others.
+  if (world.processes.some(({ id }) => String(configOf(world, id).voters) !== String(config.voters))) return null;
   const own = election.initial;
   const others = world.processes.flatMap((server): readonly Vote[] => {
     const vote = contextOf(server)?.election.initial;
