@@ -48,6 +48,8 @@ const damaged = fc
     Object.fromEntries(clusters[i].map((text, file) => [`secret${file}`, steps.reduce(edited, text)])),
   );
 
+const linesIn = (text) => text.split(/\r{0,2}\n|\r/.exec(text)?.[0] === '\r' ? /\r\n?|\n/ : '\n');
+
 describe('logs with random damage', () => {
   it('are refused, or get a report with valid times and true quotes, and a run without their text', () =>
     check(
@@ -60,7 +62,7 @@ describe('logs with random damage', () => {
           if (from !== null) expect(Date.parse(from)).toBeLessThanOrEqual(Date.parse(to ?? from));
         expect(
           [...report.quotes.values()].filter(
-            ({ file, line, text }) => !texts[file].toWellFormed().split('\n')[line - 1].includes(text),
+            ({ file, line, text }) => !linesIn(texts[file].toWellFormed())[line - 1].includes(text),
           ),
         ).toEqual([]);
         if (report.servers.length === 0) return;

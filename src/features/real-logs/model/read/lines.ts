@@ -73,11 +73,12 @@ function unpacking(file: string, sink: Sink): Sink {
 /** All known lines are ASCII, so a wrong byte elsewhere does no harm. */
 function splitting(file: string, head: Uint8Array, take: (line: string) => void): Sink {
   const decoder = new TextDecoder(wideEncodingOf(head) ?? 'utf-8');
+  const withLineFeeds = lineFeeder();
   let [rest, count] = ['', 0];
   const tooLong = (): Sentence => shared('problem.line', { file, line: count + 1, limit: logLimits.line });
   return (bytes, isLast) => {
     // Lines that were copied from a web page can have no-break spaces.
-    const text = decoder.decode(bytes, { stream: !isLast }).replaceAll('\u00a0', ' ');
+    const text = withLineFeeds(decoder.decode(bytes, { stream: !isLast }), isLast).replaceAll('\u00a0', ' ');
     let start = 0;
     for (let end = text.indexOf('\n'); end >= 0; end = text.indexOf('\n', start)) {
       if (rest.length + end - start > logLimits.line) return tooLong();
@@ -90,5 +91,21 @@ function splitting(file: string, head: Uint8Array, take: (line: string) => void)
     if (rest.length > logLimits.line) return tooLong();
     if (isLast && rest !== '') take(rest);
     return null;
+  };
+}
+
+/** If the first line of a file ends with CR alone, every CR ends a line. In other files, a stray CR must not shift the numbers. */
+function lineFeeder(): (chunk: string, isLast: boolean) => string {
+  let endsWithCr: boolean | undefined;
+  let held = '';
+  return (chunk, isLast) => {
+    if (endsWithCr === false) return chunk;
+    const all = held + chunk;
+    // The next chunk can begin with the LF that belongs to these.
+    held = isLast ? '' : (/\r+$/.exec(all.slice(-2))?.[0] ?? '');
+    const text = all.slice(0, all.length - held.length);
+    const first = /\r{0,2}\n|\r/.exec(text)?.[0];
+    if (first !== undefined) endsWithCr ??= first === '\r';
+    return endsWithCr ? text.replace(/\r\n?/g, '\n') : text + (endsWithCr === false ? held : '');
   };
 }
