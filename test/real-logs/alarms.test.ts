@@ -24,7 +24,7 @@ describe('a line that no diagnosis explains', () => {
     for (const language of ['en', 'zh-CN']) {
       const story = await storyOf(single[file], language);
       expect(story.split('\n## ')[0]).toContain(words);
-      expect(story).not.toMatch(/Nothing is wrong|no known fault|-logs\.[a-z]|\{\w+\}/);
+      expect(story).not.toMatch(/no fault that it knows|-logs\.[a-z]|\{\w+\}/);
     }
   });
 
@@ -70,16 +70,16 @@ describe('a line that no diagnosis explains', () => {
   });
 
   it.each([
-    ['', 'healthy'],
-    [etcd(5, 'W', 'odd'), 'healthy'],
+    ['', 'no-known-fault'],
+    [etcd(5, 'W', 'odd'), 'no-known-fault'],
     [etcd(5, 'W', 'odd') + etcd(9, 'W', 'odd'), 'warned'],
     [etcd(5, 'E', 'odd'), 'alarmed'],
-    [etcd(5, 'W', 'alarm NOSPACE raised by peer a1'), 'alarmed'],
+    [etcd(5, 'W', 'alarm CORRUPT raised by peer a1'), 'alarmed'],
     ['fatal error: out of memory', 'alarmed'],
     ['SIGBUS: bus error', 'alarmed'],
     [record.replace('error', 'dpanic'), 'alarmed'],
     [etcd(5, 'C', 'open /etc/ssl/etcd-client.crt: no such file'), 'alarmed'],
-    [record.replace('"caller"', '"logger":"etcd-client","caller"'), 'healthy'],
+    [record.replace('"caller"', '"logger":"etcd-client","caller"'), 'no-known-fault'],
   ])('after an election, %j gives the verdict %s', async (text, kind) => {
     expect((await reportOn({ a: leads + text })).verdict.kind).toBe(kind);
   });

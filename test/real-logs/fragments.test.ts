@@ -97,7 +97,7 @@ describe('fragments of the logs of ZooKeeper', () => {
       'Caused by: java.io.IOException: The current epoch',
       'My id 7 not in',
     );
-    expect(findingsIn(await jsonOn({ a: text }))).toEqual(['bad-epoch null']);
+    expect(findingsIn(await jsonOn({ a: text.replaceAll('myid:1', 'myid:') }))).toEqual(['bad-epoch null']);
   });
 
   describe('that end in the middle of a port', () => {
@@ -128,5 +128,5 @@ it.each([
 ])('says first “%s” if a fragment lacks the election of that leader', async (says, line) => {
   const [headline] = (await storyOf(line, 'en')).split('\n## ');
   expect(headline).toContain(says);
-  expect(headline).not.toContain('no known fault');
+  expect(headline).not.toContain('no fault that it knows');
 });

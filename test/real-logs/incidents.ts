@@ -4,8 +4,10 @@ import { Readable } from 'node:stream';
 import { gunzipSync } from 'node:zlib';
 import { answer } from '../../src/cli/answer';
 import { readArguments } from '../../src/cli/arguments';
+import { createTranslator } from '../../src/engine/i18n/translator';
 import { jsonOf } from '../../src/features/real-logs/model/json';
 import { readLogs } from '../../src/features/real-logs/model/read-logs';
+import { storyText } from '../../src/features/real-logs/model/story-text';
 import { systems } from '../../src/features/real-logs/systems';
 
 export const folder = join(import.meta.dirname, 'testdata');
@@ -48,6 +50,23 @@ export function excerptsIn(name) {
   return Object.fromEntries(
     readdirSync(home).map((file) => [file.replace('.gz', ''), gunzipSync(readFileSync(join(home, file))).toString()]),
   );
+}
+
+export const eachLog = (texts, change) =>
+  Object.fromEntries(Object.entries(texts).map(([name, text], i) => [name, change(text, i)]));
+
+/** Moves all stamps of a log. */
+export const shifted = (text, seconds) =>
+  text.replace(/(\d{4})([-/])(\d\d)[-/](\d\d)([ T])(\d\d:\d\d:\d\d)/g, (_, year, dash, month, day, blank, time) => {
+    const moved = new Date(Date.parse(`${year}-${month}-${day}T${time}Z`) + seconds * 1000).toISOString();
+    return moved.slice(0, 10).replaceAll('-', dash) + blank + moved.slice(11, 19);
+  });
+
+/** The story of several logs. */
+export async function storyOn(texts, language = 'en') {
+  // The command provides the texts.
+  await answer(readArguments(['logs', '-', '--language', language]), { input: Readable.from([]) });
+  return [...storyText(await reportOn(texts), createTranslator(language))].join('');
 }
 
 export const leadersIn = ({ leaders }) => leaders.map(({ id, epoch }) => `${id} in ${epoch}`);

@@ -103,7 +103,11 @@ describe('a forced new cluster', () => {
 describe('a planned change of the members', () => {
   it('replaces a dead leader, and is told once although two members replay it', async () => {
     const report = await reportOn(excerptsIn('replaced'));
-    expect([report.verdict.kind, ...report.asides.map(({ kind }) => kind)]).toEqual(['removed', 'recovered']);
+    expect([report.verdict.kind, ...report.asides.map(({ kind }) => kind)]).toEqual([
+      'removed',
+      'outages',
+      'no-known-fault',
+    ]);
     expect(changesIn(report)).toEqual(['removed a2aa', 'added 9a61']);
     expect([...report.findings, ...report.alarms]).toEqual([]);
   });
@@ -141,7 +145,7 @@ describe('a removed member', () => {
     const lost = text(29.9, 'failed to read c3 on stream Message (unexpected EOF)', 'E');
     const story = await storyOf(runs('b2') + lost + turnedAway(30));
     expect(story).toMatch(/^b2 was removed from the cluster\.\n.*Only the other logs show/);
-    expect(story).not.toMatch(/connections of c3|no known fault|Error on/);
+    expect(story).not.toMatch(/connections of c3|no fault that it knows|Error on/);
   });
 
   it('gets a diagnosis if it is started again', async () => {
@@ -171,9 +175,9 @@ describe('a member that starts empty without an error', () => {
   const refilled = (term) =>
     runs('b2') + text(30, 'starting member b2 in cluster c1') + follows(31, 'b2', 'c3', term) + ready(31);
 
-  it('has lost its data, unless the whole cluster can be new', async () => {
+  it('has lost its data, unless the whole cluster went back', async () => {
     expect(kindsIn(await jsonOn({ log: refilled(3) }))).toEqual(['lost-data b2']);
-    expect(kindsIn(await jsonOn({ log: refilled(2) }))).toEqual([]);
+    expect(kindsIn(await jsonOn({ log: refilled(2) }))).toEqual(['went-back b2']);
   });
 });
 
@@ -195,7 +199,7 @@ describe('a member that is back', () => {
       follows(1, 'a1', 'a1') + Array.from({ length }, refusal).join('') + text(45, 'peer b2b2b2b2 became active');
     const kindWith = async (count) =>
       (await reportOn({ a: leaderLog(count), b: follows(46, 'b2b2b2b2', 'a1') })).verdict.kind;
-    expect([await kindWith(3), await kindWith(30)]).toEqual(['healthy', 'refused']);
+    expect([await kindWith(3), await kindWith(30)]).toEqual(['no-known-fault', 'refused']);
   });
 
   it('has not stopped if it reconnects after a snapshot', async () => {
@@ -231,11 +235,13 @@ describe('a log that shows only a part of a change', () => {
   });
 
   it('knows the last lines of a removed member whose successor writes to the same file', async () => {
-    const logs = (second) => ({
+    const logs = (second, other = '') => ({
       a: runs('a1') + removes(10, 'c3') + text(30, 'added member d4 [] to cluster c1'),
-      c: runs('c3') + turnedAway(second) + starts(31, 'd4') + follows(32, 'd4', 'a1'),
+      c: runs('c3') + turnedAway(second) + other + starts(31, 'd4') + follows(32, 'd4', 'a1'),
     });
-    expect((await reportOn(logs(10.1))).alarms).toEqual([]);
-    expect((await reportOn(logs(25))).alarms).toHaveLength(1);
+    expect((await reportOn(logs(25))).alarms).toEqual([]);
+    // Among the lines of a third member, only the time shows whose they are.
+    expect((await reportOn(logs(10.1, follows(26, 'b2', 'a1')))).alarms).toEqual([]);
+    expect((await reportOn(logs(25, follows(26, 'b2', 'a1')))).alarms).toHaveLength(1);
   });
 });

@@ -2,12 +2,9 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { jsonOf } from '../../src/features/real-logs/model/json';
 import { shareOf } from '../share';
-import { findingsIn, incidents, jsonOn, leadersIn, read } from './incidents';
+import { eachLog, findingsIn, incidents, jsonOn, leadersIn, read, shifted } from './incidents';
 
-const stamp = /(\d{4})([-/])(\d\d)[-/](\d\d)([ T])(\d\d:\d\d:\d\d)/g;
 const timeOf = (line) => /\d\d:\d\d:\d\d(?:[.,]\d{3})?/.exec(line)?.[0];
-const eachLog = (texts, change) =>
-  Object.fromEntries(Object.entries(texts).map(([name, text], i) => [name, change(text, i)]));
 const perLog = (arbitrary) => fc.array(arbitrary, { minLength: 5, maxLength: 5 });
 
 /** Each keeps one stretch of each log, perhaps an empty one, and can cut a line in two. */
@@ -19,13 +16,7 @@ const cuts = perLog(fc.tuple(fc.nat(140), fc.nat(140))).map(
 );
 
 const shifts = perLog(fc.oneof(fc.integer({ min: -30, max: 30 }), fc.integer({ min: -40_000, max: 40_000 }))).map(
-  (seconds) => (texts) =>
-    eachLog(texts, (text, i) =>
-      text.replace(stamp, (_, year, dash, month, day, blank, time) => {
-        const moved = new Date(Date.parse(`${year}-${month}-${day}T${time}Z`) + seconds[i] * 1000).toISOString();
-        return moved.slice(0, 10).replaceAll('-', dash) + blank + moved.slice(11, 19);
-      }),
-    ),
+  (seconds) => (texts) => eachLog(texts, (text, i) => shifted(text, seconds[i])),
 );
 
 const prefixes = fc

@@ -34,7 +34,8 @@ const fatalWords =
 const warningWords =
   /\b(?:fail(?:ed|s|ure)?|cannot|could ?n[o']t|unable|error|exceeded|timed out|too (?:long|high|many)|overloaded|mismatch|denied|no such|is full)\b/;
 /** etcd logs these as warnings or below, although it then refuses all writes, or stops. */
-const errorWords = /database space (?:quota )?exceeded|alarm (?:\w+ )?raised|no space left|permanently removed/;
+const errorWords =
+  /database space (?:quota )?exceeded|exceeded backend quota|alarm (?:\w+ )?raised|no space left|permanently removed/;
 
 function read(record: string): Alarm | null {
   if (/(?:"logger": ?"|\t)etcd-client|retry_interceptor/.test(record)) return null;
@@ -91,6 +92,7 @@ const harmless = anyOf(
   // The history tells these.
   /TCP streaming connection|quorum is not active/,
   /failed to (?:read|write) \w+ on .*(?:EOF|reset by peer|broken pipe)/,
+  /alarm disarmed/,
   // A planned stop.
   /context canceled|use of closed network|[Ss]erver (?:closed|stopped|has (?:been )?stopped)|listener closed|raft: stopped|transport is closing|stopp(?:ed|ing) (?:in)?secure grpc|grpc: addrConn/,
   // Probes that only open a connection, and clients that exit.
@@ -106,6 +108,8 @@ export const lookupAtStart =
 export const lookupAtDial = /dial tcp: lookup (?!.*operation was canceled)/;
 export const noRoute =
   /no route to host|(?:network|host) is unreachable|host is down|to an unreachable (?:host|network)/;
+
+export const fullQuota = /NOSPACE|database space (?:quota )?exceeded|exceeded backend quota/;
 
 /** What a removed member logs about itself, and what its peers log when it calls. */
 const farewell = /permanently removed|data-dir used by this member/;

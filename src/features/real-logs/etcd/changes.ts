@@ -1,6 +1,8 @@
 import { groupBy } from '../../../engine/kernel/group-by';
+import { movesIn } from '../model/rollbacks';
 import { isNamed } from '../model/system';
 import type { Lines, Seen } from './lines';
+import { marksOf, runsOf } from './marks';
 
 /** What a member is from a time on. */
 export interface Change {
@@ -9,9 +11,9 @@ export interface Change {
   readonly standing: 'absent' | 'learner' | 'voter' | 'removed';
   /**
    * `before`: it was so when the logs begin. `turnedAway`: only its peers' answer shows that it was removed.
-   * `forced`: a member was started with `--force-new-cluster`.
+   * `forced`: a member was started with `--force-new-cluster`. `replaced`: another cluster has taken the place of the whole one.
    */
-  readonly how: 'before' | 'added' | 'promoted' | 'removed' | 'turnedAway' | 'forced';
+  readonly how: 'before' | 'added' | 'promoted' | 'removed' | 'turnedAway' | 'forced' | 'replaced';
   /** A member has caught up on it after a start, so it happened earlier. */
   readonly isLate: boolean;
   readonly event: Seen;
@@ -33,27 +35,21 @@ export const replayMs = 3000;
 /** A member that starts logs earlier changes again, until it has published itself through the log. */
 export function replaysIn(log: Lines): Replays {
   const replays = new Map<Seen, number>();
-  for (const [by, events] of log.byServer) {
-    const runs: Seen[][] = [[]];
-    for (const event of events) {
-      if (event.kind === 'start') runs.push([]);
-      runs.at(-1)?.push(event);
-    }
-    for (const run of runs) {
-      const ready = run.findIndex(({ kind }) => kind === 'ready');
-      // Without its start, a line that repeats a change shows that those just before it do too.
-      const repeated = isNamed(by) ? run.findLast((event) => event.kind === 'member' && event.isReplay) : undefined;
-      let start = -Infinity;
-      for (const [i, event] of run.entries()) {
-        if (event.kind === 'start' || (event.kind === 'loaded' && event.at - start > replayMs)) start = event.at;
-        // In mixed lines, it can be another member that is ready.
-        const isSoon = (ready < 0 || !isNamed(by)) && event.at - start <= replayMs;
-        if (i < ready) replays.set(event, run[0]?.at ?? start);
-        else if (isSoon) replays.set(event, start);
-        else if (event.kind === 'member' && event.isReplay) replays.set(event, event.at - replayMs);
-        else if (repeated && event.at <= repeated.at && repeated.at - event.at <= replayMs)
-          replays.set(event, repeated.at - replayMs);
-      }
+  for (const run of runsOf(log)) {
+    const by = run[0]?.by ?? '';
+    const ready = run.findIndex(({ kind }) => kind === 'ready');
+    // Without its start, a line that repeats a change shows that those just before it do too.
+    const repeated = isNamed(by) ? run.findLast((event) => event.kind === 'member' && event.isReplay) : undefined;
+    let start = -Infinity;
+    for (const [i, event] of run.entries()) {
+      if (event.kind === 'start' || (event.kind === 'loaded' && event.at - start > replayMs)) start = event.at;
+      // In mixed lines, it can be another member that is ready.
+      const isSoon = (ready < 0 || !isNamed(by)) && event.at - start <= replayMs;
+      if (i < ready) replays.set(event, run[0]?.at ?? start);
+      else if (isSoon) replays.set(event, start);
+      else if (event.kind === 'member' && event.isReplay) replays.set(event, event.at - replayMs);
+      else if (repeated && event.at <= repeated.at && repeated.at - event.at <= replayMs)
+        replays.set(event, repeated.at - replayMs);
     }
   }
   return replays;
@@ -70,11 +66,33 @@ export function changesIn(log: Lines, replays: Replays): readonly Change[] {
     ({ peer }) => peer,
   );
   const departures = departuresIn(evidence);
-  const past = new Set(departures.flatMap(({ id, how }) => (how === 'before' ? id : [])));
+  const replaced = replacementsIn(evidence);
+  const past = new Set([...departures, ...replaced].flatMap(({ id, how }) => (how === 'before' ? id : [])));
   const arrivals = [...mentions.keys()].flatMap((id) =>
     past.has(id) ? [] : arrivalOf(id, additions.get(id) ?? [], evidence),
   );
-  return [...arrivals, ...departures].sort((a, b) => (a.at === b.at ? 0 : a.at - b.at));
+  return [...arrivals, ...departures, ...replaced].sort((a, b) => (a.at === b.at ? 0 : a.at - b.at));
+}
+
+/** The members of a cluster leave when another one replaces it, and those of the new one are not there before. */
+function replacementsIn({ log, mentions }: Evidence): readonly Change[] {
+  const moves = movesIn(marksOf(log), log).filter(({ isReplacement }) => isReplacement);
+  return [...groupBy(moves, ({ start }) => start.cluster).values()].flatMap(([move]) => {
+    const start =
+      move && log.all('start', -Infinity, move.start.event.at).findLast(({ by }) => by === move.start.event.by);
+    if (start === undefined) return [];
+    const later = new Set(log.events.flatMap((event) => (event.at >= start.at ? idsIn(event) : [])));
+    const replayed = new Set(log.all('member', start.at, start.at + replayMs).map(({ peer }) => peer));
+    const change = { at: start.at, how: 'replaced', isLate: false, event: start } as const;
+    return [...mentions].flatMap(([id, at]): Change[] => {
+      if (at < start.at) return later.has(id) ? [] : [{ ...change, id, standing: 'removed' }];
+      if (id !== start.by && !replayed.has(id)) return [];
+      return [
+        { ...change, id, at: -Infinity, standing: 'absent', how: 'before' },
+        { ...change, id, standing: 'voter' },
+      ];
+    });
+  });
 }
 
 const idsIn = (event: Seen): readonly string[] =>

@@ -1,8 +1,9 @@
 import { groupBy } from '../../../engine/kernel/group-by';
 import { type Account, type Finding, known } from '../model/account';
 import { type Series, wordingOf } from '../model/alarm-rules';
+import { timeOfDay } from '../model/calendar';
 import { linesOf } from '../model/log';
-import { lookupAtDial, lookupAtStart, noRoute } from './alarms';
+import { fullQuota, lookupAtDial, lookupAtStart, noRoute } from './alarms';
 import { connectionFindings } from './connections';
 import type { Lines } from './lines';
 import { lostDataFindings } from './lost-data';
@@ -24,10 +25,32 @@ export function diagnose(open: readonly Series[], _: Account, log: Lines): reado
   const others = open.filter(({ peer }) => peer === null || !lostData.some(({ id }) => id === peer));
   return [
     ...lostData,
+    ...quotaFindings(open, log),
     ...forEachPeer('unresolved-name', 'start', atStart, log),
     ...forEachPeer('unresolved-name', 'peer', unresolved, log),
     ...forEachPeer('no-route', 'peer', unrouted, log),
     ...connectionFindings(others, log),
+  ];
+}
+
+/** The alarm NOSPACE is an entry of the log, so it holds for the whole cluster. */
+function quotaFindings(open: readonly Series[], log: Lines): readonly Finding[] {
+  const alarms = open.filter((each) => fullQuota.test(wordingOf(each))).sort((a, b) => (a.at ?? 0) - (b.at ?? 0));
+  const [first] = alarms;
+  if (first === undefined) return [];
+  const [disarmed] = log.all('disarms', Math.max(...alarms.map(({ until }) => until ?? Infinity)));
+  return [
+    {
+      kind: 'quota-full',
+      id: null,
+      at: first.at ?? 0,
+      says: say('quota-full'),
+      because: say('quota-full.because', { at: disarmed ? timeOfDay(disarmed.at) : 'never' }),
+      advice: say('quota-full.advice'),
+      lesson: 'the-log',
+      proof: known(linesOf(first, disarmed, alarms)),
+      explains: alarms.flatMap(({ quotes }) => quotes[0]?.id ?? []),
+    },
   ];
 }
 

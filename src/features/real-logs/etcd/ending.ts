@@ -26,6 +26,7 @@ export function endingOf(given: Case): Ending | null {
   const fault = faultOf(given);
   const change = members.removalAt(reign.id, next?.from ?? Infinity);
   if (change === undefined || change.at < reign.from) return fault;
+  if (change.how === 'replaced') return fault ?? withoutEvidence(given, change.event);
   // The followers of a removed leader time out too, and that silence is dated back.
   const isEarlier = fault !== null && fault.at < change.at - members.timeoutMs - slackMs;
   return isEarlier ? fault : (abandonment(given, change) ?? removal(given, change));

@@ -6,10 +6,11 @@ import { diagnose } from './diagnose';
 import { findingsOf, remarksOf } from './findings';
 import { idIn, type Line, rules } from './lines';
 import { refilledMembers } from './lost-data';
+import { marksOf } from './marks';
 import { memberFindings, memberMoments, removalsOf } from './member-story';
 import { membersOf } from './members';
 import { messages } from './messages';
-import { disksOf, latencyMs, momentsOf, searchesOf } from './moments';
+import { disksOf, latencyMs, momentsOf, searchesOf, startsAndStops } from './moments';
 import { refusalsIn } from './refusals';
 import { reignsOf } from './reigns';
 import { catalogue } from './say';
@@ -21,7 +22,10 @@ export const raftLogs = systemOf<Line>({
   home: import.meta.url,
   latencyMs,
   rules,
+  opening:
+    /environment variable|etcd Version: |Running: |already initialized|configuring peer listeners|[Dd]eprecated|recommended for production/,
   alarms,
+  rollbackLesson: 'terms-and-votes',
   nameOf: (id) => id.slice(0, 4),
   idIn,
   relevant: withoutCopies,
@@ -39,7 +43,12 @@ export const raftLogs = systemOf<Line>({
       findings: [...memberFindings(log, members), ...refilledMembers(inside), ...findingsOf(inside, members, reigns)],
       searches: searchesOf(inside, members),
       disks: disksOf(inside),
-      moments: [...momentsOf(inside, members, reigns), ...memberMoments(log, members, reigns)],
+      marks: marksOf(log),
+      moments: [
+        ...momentsOf(inside, members, reigns),
+        ...startsAndStops(log, members),
+        ...memberMoments(log, members, reigns),
+      ],
       remarks: remarksOf(log),
     };
   },

@@ -5,10 +5,13 @@ import type { LineRule } from '../model/system';
 /** What a line of etcd says. A position is the term and the index of the last entry of a log. */
 export type Line =
   /** `fresh`: its data folder is empty. */
-  | { readonly kind: 'start'; readonly how: 'fresh' | 'again' | 'forced' }
+  | { readonly kind: 'start'; readonly how: 'fresh' | 'again' | 'forced'; readonly cluster: string | null }
   | { readonly kind: 'opensCopy' }
   /** It has published itself, so it has applied all entries from before its start. */
-  | { readonly kind: 'ready' }
+  | { readonly kind: 'ready'; readonly cluster: string | null }
+  /** It drops its entries from this index on, because the leader has others there. */
+  | { readonly kind: 'conflict'; readonly index: number }
+  | { readonly kind: 'disarms' }
   /** It stops, because it is no longer a member. */
   | { readonly kind: 'turnedAway' }
   | { readonly kind: 'loaded'; readonly position: Position }
@@ -174,17 +177,26 @@ function lateHeartbeat([late]: Groups, line: string): Line | null {
 
 const start = (_: Groups, line: string): Line => ({
   kind: 'start',
-  how: line.includes('restarting ') ? 'again' : 'fresh',
+  how: line.includes('forcing ') ? 'forced' : line.includes('restarting ') ? 'again' : 'fresh',
+  cluster: clusterIn(line),
 });
+
+/** A line that ends within the id has none, and most ids have 15 or 16 digits. */
+const clusterIn = (line: string): string | null =>
+  /(?:(?:in|to) cluster |cluster-id\W+)([\da-f]{16}\b|[\da-f]{1,15}(?=[\\" ]))/.exec(line)?.[1] ?? null;
 
 const limit = ([timeout]: Groups): Line => ({ kind: 'limit', timeoutMs: millisecondsOf(timeout) });
 
 export const rules: readonly Rule[] = [
   rule('starting member ', 'member ID in cluster', start, { isStart: true }),
   rule('starting local member', '', start, { isStart: true }),
-  rule('forcing restart ', 'restart (?:of )?member', () => ({ kind: 'start', how: 'forced' }), { isStart: true }),
+  rule('forcing restart ', 'restart (?:of )?member', start, { isStart: true }),
   ...['/etcd-tmp/member', '/tmp-etcd/member'].map((words) => rule(words, '', () => ({ kind: 'opensCopy' }), isWeak)),
-  ...['published {Name:', 'published local member'].map((words) => rule(words, '', () => ({ kind: 'ready' }), isWeak)),
+  ...['published {Name:', 'published local member'].map((words) =>
+    rule(words, '', (_, line) => ({ kind: 'ready', cluster: clusterIn(line) }), isWeak),
+  ),
+  rule('found conflict at index', 'at index (\\d+) ', ([index]) => ({ kind: 'conflict', index: Number(index) })),
+  rule('alarm disarmed', 'NOSPACE', () => ({ kind: 'disarms' }), isWeak),
   rule('has been permanently removed', '', () => ({ kind: 'turnedAway' }), isWeak),
   rule(', lastindex: ', 'lastindex: (\\d+), lastterm: (\\d+)', ([index, term]) => ({
     kind: 'loaded',

@@ -100,12 +100,13 @@ export function memberMoments(log: Lines, members: Members, reigns: readonly Rei
 
 function momentOf(change: Change, { nameOf, servers }: Members, reigns: readonly Reign[]): readonly Moment[] {
   const { id, standing, how, isLate, event } = change;
-  if (standing === 'absent' || !servers.some((server) => server.id === id)) return [];
+  if (standing === 'absent' || how === 'replaced' || !servers.some((server) => server.id === id)) return [];
   const at = how === 'before' ? event.at : change.at;
   const state = standing === 'removed' ? becomes('removed') : { isLearner: standing === 'learner' };
   // The end of its reign tells the removal of a leader.
   const hasLed = reigns.some((reign) => reign.id === id && reign.ending?.cause === 'removed');
-  if (how === 'forced' || (standing === 'removed' && (how === 'before' || hasLed))) return [{ at, id, change: state }];
+  if (how === 'forced' || (standing === 'removed' && (how === 'before' || hasLed)))
+    return [{ at, id, change: state, lines: linesOf(event) }];
   const kind = standing !== 'learner' ? how : how === 'added' ? 'addedLearner' : 'learner';
   const said = told(kind, { name: nameOf(id) }, event);
   const late = isLate && how !== 'before' && { because: say('story.late.because') };

@@ -1,9 +1,28 @@
 import type { Message } from '../model/clocks';
+import { movesIn } from '../model/rollbacks';
 import type { Lines, Seen } from './lines';
+import { marksOf } from './marks';
 
 /** Requests, votes and first heartbeats, which appear in two logs. Pre-votes repeat within a term, so they do not count. */
-export const messages = (log: Lines): readonly Message[] =>
-  log.events.flatMap((event) => endsOf(event).map(([isSent, key]) => ({ key, isSent, event, isUnique: true })));
+export const messages = (log: Lines): readonly Message[] => [
+  ...log.events.flatMap((event) => endsOf(event).map(([isSent, key]) => ({ key, isSent, event, isUnique: true }))),
+  ...sharedClocks(log),
+];
+
+/** A member that goes on in the same log under the id of another cluster keeps its clock, as if both ids exchanged messages at once. */
+const sharedClocks = (log: Lines): readonly Message[] =>
+  movesIn(marksOf(log), log).flatMap(({ start: { event }, former }) => {
+    const ends = [event, { ...event, by: former.event.by }].map((end) => ({ ...end, isCoarse: false }));
+    if (former.event.part !== event.part) return [];
+    return ends.flatMap((sender) =>
+      ends.map((end) => ({
+        key: `${sender.by} moves ${event.at}`,
+        isSent: end === sender,
+        event: end,
+        isUnique: true,
+      })),
+    );
+  });
 
 function endsOf(event: Seen): readonly (readonly [isSent: boolean, key: string])[] {
   const { by } = event;

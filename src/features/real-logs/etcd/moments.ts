@@ -12,6 +12,7 @@ import {
 import { searchesIn } from '../model/gaps';
 import { linesOf, reignAt } from '../model/log';
 import { shared } from '../model/sentences';
+import { isNamed } from '../model/system';
 import { blamingTimeouts } from './findings';
 import type { Lines, Seen } from './lines';
 import { hasRunOn, isClosing, isOwnDoing, stopOf, whyClosed } from './losses';
@@ -37,15 +38,10 @@ export function momentsOf(log: Lines, members: Members, reigns: readonly Reign[]
     const { at, by: id } = event;
     const name = nameOf(id);
     switch (event.kind) {
-      case 'start':
-        return [
-          {
-            at,
-            id,
-            change: becomes('starting'),
-            ...(reignAt(reigns, at) && event.how !== 'forced' && { said: told('starts', { name }, event) }),
-          },
-        ];
+      case 'conflict':
+        return isNamed(id) ? [{ at, id, said: told('drops', { name, index: String(event.index) }, event) }] : [];
+      case 'misses':
+        return isNamed(id) && isLasting(event, log) ? [{ at, id: event.whom, change: becomes('unreached') }] : [];
       case 'loaded':
         return [{ at, id, change: { position: positionText(event.position) } }];
       case 'campaigns':
@@ -64,6 +60,9 @@ export function momentsOf(log: Lines, members: Members, reigns: readonly Reign[]
         ];
       case 'answers':
         return ofAnswer(event, members);
+      // With whole seconds, a follower's line can begin the reign before the leader's own campaign.
+      case 'leads':
+        return [{ at, id, change: becomes('leads', event.term) }];
       case 'knowsLeader':
         return event.peer === id ? [] : [{ at, id, change: becomes('follows', event.term, nameOf(event.peer)) }];
       case 'lostLeader':
@@ -81,15 +80,55 @@ export function momentsOf(log: Lines, members: Members, reigns: readonly Reign[]
         return [];
     }
   };
+  const withLines = (event: Seen): readonly Moment[] =>
+    ofEvent(event).map(({ change, ...moment }) => {
+      if (change?.role === undefined) return { ...moment, ...(change && { change }) };
+      // A member takes part in a handover while it shuts down.
+      return isStopping(event, log) ? moment : { ...moment, change, lines: linesOf(event) };
+    });
   return [
-    ...log.events.flatMap(ofEvent),
+    ...log.events.flatMap(withLines),
     // Only a member without a log needs this. The others say themselves what they did.
-    ...blamingTimeouts(log, members).flatMap(({ at, peer: id }) =>
-      log.byServer.has(id)
-        ? []
-        : [{ at: at - readTimeoutMs, id, change: becomes('silent', reignAt(reigns, at)?.epoch) }],
-    ),
+    ...blamingTimeouts(log, members).flatMap((event) => {
+      const { at, peer: id } = event;
+      const change = becomes('silent', reignAt(reigns, at)?.epoch);
+      return log.byServer.has(id) ? [] : [{ at: at - readTimeoutMs, id, change, lines: linesOf(event) }];
+    }),
   ];
+}
+
+/** These are told for removed members too, which keep that role. A finding tells a forced start. */
+export const startsAndStops = (log: Lines, { nameOf, removalAt }: Members): readonly Moment[] =>
+  [...log.all('start'), ...log.all('stops')].map((event) => {
+    const { at, by: id } = event;
+    const [kind, role] = event.kind === 'start' ? (['starts', 'starting'] as const) : (['stops', 'stopped'] as const);
+    const said = told(kind, { name: isNamed(id) ? nameOf(id) : 'nameless' }, event);
+    const isForced = event.kind === 'start' && event.how === 'forced';
+    return {
+      at,
+      id,
+      lines: said.proof.lines,
+      ...(!removalAt(id, at) && { change: becomes(role) }),
+      ...(!isForced && { said }),
+    };
+  });
+
+/** A leader that finds no successor takes this long to shut down. */
+const stoppingMs = 30_000;
+
+function isStopping({ by, at }: Seen, log: Lines): boolean {
+  const stop = log.all('stops', at - stoppingMs, at).findLast((event) => event.by === by);
+  return stop !== undefined && isNamed(by) && !log.all('start', stop.at, at).some((event) => event.by === by);
+}
+
+/** Whether a member misses its peer to the end of its log, and is not cut off or restarted itself. */
+function isLasting({ by, at, whom }: Seen<'misses'>, log: Lines): boolean {
+  const isOver = (event: Seen): boolean =>
+    event.kind === 'reaches' ? event.peer === whom : ['start', 'campaigns', 'stepsDown'].includes(event.kind);
+  return (
+    !log.of(by, at, at + 3_600_000).some(isOver) &&
+    !log.all('reaches', at).some((event) => event.by === by && isOver(event))
+  );
 }
 
 function ofAnswer(event: Seen<'answers'>, { nameOf }: Members): readonly Moment[] {
@@ -108,10 +147,12 @@ function ofAnswer(event: Seen<'answers'>, { nameOf }: Members): readonly Moment[
   return [{ at, id, change: { position }, ...(isNewer && !isPre && { said: told('refuses', values, event) }) }, sent];
 }
 
-/** Without its log, only a new connection that lasts shows that a member runs again. It does not show its role. */
+/** Without its log, or after the stop at its end, only a new connection that lasts shows that a member runs again. It does not show its role. */
 function hasReturned({ at, by, peer }: Seen<'reaches'>, log: Lines, reigns: readonly Reign[]): boolean {
   const reign = reignAt(reigns, at);
-  if (log.byServer.has(peer) || (reign?.id === peer && (reign.ending?.at ?? Infinity) >= at)) return false;
+  const last = log.of(peer, log.endOf(peer) - stoppingMs).findLast(({ kind }) => kind === 'stops' || kind === 'start');
+  const isBeyondLog = !log.byServer.has(peer) || (last?.kind === 'stops' && at > log.endOf(peer));
+  if (!isBeyondLog || (reign?.id === peer && (reign.ending?.at ?? Infinity) >= at)) return false;
   return !log.all('misses', at, at + 1000).some((each) => each.by === by && each.whom === peer && each.at > at);
 }
 
@@ -131,7 +172,7 @@ function ofLoss(event: Seen<'loses'>, log: Lines, { nameOf }: Members): readonly
     because: whyClosed(event, log),
     proof: known(linesOf(event, stopOf(event, log))),
   };
-  return [{ at, id: peer, change: becomes('closed'), said }];
+  return [{ at, id: peer, said, ...(!stopOf(event, log) && { change: becomes('closed') }) }];
 }
 
 /** For each time in which a member campaigned and heard of no leader: its attempts. */

@@ -8,7 +8,7 @@ import type { Members } from './members';
 /** Every member logs who leads, so a leader needs no log of its own. */
 export function reignsOf(log: Lines, members: Members): readonly Reign[] {
   const claims = [...log.all('leads'), ...log.all('knowsLeader')].filter((claim) => !isCutShort(claim, log));
-  const leaderIn = (event: Seen<'leads' | 'knowsLeader'>): string => (event.kind === 'leads' ? event.by : event.peer);
+  const leaderIn = (event: Claim): string => (event.kind === 'leads' ? event.by : event.peer);
   const casts = groupBy(
     log.all('answers').filter(({ isPre, answer }) => !isPre && answer === 'cast'),
     ({ peer, term }) => `${peer} ${term}`,
@@ -18,31 +18,45 @@ export function reignsOf(log: Lines, members: Members): readonly Reign[] {
     ({ by, term }) => `${by} ${term}`,
   );
   const found = [...groupBy(claims, (event) => `${leaderIn(event)} ${event.term}`)]
-    .flatMap(([key, [first, ...others]]): Leadership[] => {
-      if (first === undefined) return [];
-      const id = leaderIn(first);
-      const voters = distinct([
-        id,
-        ...(counts.get(key) ?? []).map(({ peer }) => peer),
-        ...(casts.get(key) ?? []).map(({ by }) => by),
-      ]);
-      return [
-        {
-          id,
+    .flatMap(([key, same]) => {
+      const votes = [...(counts.get(key) ?? []), ...(casts.get(key) ?? [])];
+      const elections = electionsIn(same, votes, log);
+      return elections.map(({ since, claims: [first, ...others] }, i): Leadership => {
+        const own = votes.filter(({ at }) => at >= since && at < (elections[i + 1]?.since ?? Infinity));
+        return {
+          id: leaderIn(first),
           epoch: first.term,
           from: first.at,
           wonBy: null,
-          voters,
+          voters: distinct([leaderIn(first), ...own.map((vote) => (vote.kind === 'counts' ? vote.peer : vote.by))]),
           proof: known(linesOf(first, others.slice(0, 4))),
-        },
-      ];
+        };
+      });
     })
     .sort((a, b) => a.from - b.from || a.epoch - b.epoch);
   return found.map((reign, i) => ({ ...reign, ending: endingOf({ reign, next: found[i + 1], log, members }) }));
 }
 
+type Claim = Seen<'leads' | 'knowsLeader'>;
+
+/** After a restore, a member can win the same term again. Then one that knew it as the leader has started, and has voted or won anew. */
+function electionsIn(claims: readonly Claim[], votes: readonly Seen[], log: Lines) {
+  const elections: { readonly since: number; readonly claims: [Claim, ...Claim[]] }[] = [];
+  for (const claim of claims.toSorted((a, b) => a.at - b.at)) {
+    const current = elections.at(-1);
+    const earlier = current?.claims.findLast(({ by }) => by === claim.by);
+    const start = earlier && log.all('start', earlier.at, claim.at).findLast(({ by }) => by === claim.by);
+    const isAnew =
+      start &&
+      (claim.kind === 'leads' || votes.some(({ by, at }) => by === claim.by && at >= start.at && at <= claim.at));
+    if (current && !isAnew) current.claims.push(claim);
+    else elections.push({ since: start?.at ?? -Infinity, claims: [claim] });
+  }
+  return elections;
+}
+
 /** A log can end in the middle of a number. Then no other line has that term, and one has a term with a digit more, or the one before. */
-function isCutShort(claim: Seen<'leads' | 'knowsLeader'>, log: Lines): boolean {
+function isCutShort(claim: Claim, log: Lines): boolean {
   if (log.byServer.get(claim.by)?.at(-1) !== claim) return false;
   const terms = log.events.flatMap((event) => (event !== claim && 'term' in event ? event.term : []));
   return !terms.includes(claim.term) && terms.some((term) => term + 1 >= 10 * claim.term);

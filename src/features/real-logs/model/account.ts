@@ -1,13 +1,14 @@
 import type { Proof } from '../../../engine/contract/proof';
 import type { Claim, Token } from '../../../engine/contract/story';
 import type { Sentence } from '../../../engine/kernel/sentence';
+import type { Event } from './system';
 
 /** What a system concludes from its lines. It has ids, numbers and times, and no text of a log. */
 export interface Account {
   readonly servers: readonly Server[];
   /** For a product whose members change: those of `servers` that are members at a time, each as what it is then. */
   membersAt?(time: number): readonly Server[];
-  /** The headline for the servers that an operator has removed. */
+  /** The headline for an operator's change of the members. */
   readonly removals?: Said | null;
   /** In the order of time. */
   readonly reigns: readonly Reign[];
@@ -16,6 +17,8 @@ export interface Account {
   readonly findings: readonly Finding[];
   readonly searches: readonly Search[];
   readonly disks: readonly Disk[];
+  /** Those of one server are in the order of time. */
+  readonly marks: readonly Mark[];
   /** Everything for the stage that does not follow from the reigns and findings. */
   readonly moments: readonly Moment[];
   /** Answers to lines that look alarming. */
@@ -24,6 +27,9 @@ export interface Account {
 
 export const membersIn = (account: Account, time = Infinity): readonly Server[] =>
   account.membersAt?.(time) ?? account.servers;
+
+export const nameIn = ({ servers }: Account, id: string): string =>
+  servers.find((server) => server.id === id)?.name ?? '?';
 
 export interface Server {
   readonly id: string;
@@ -59,6 +65,10 @@ export interface Ending {
   readonly isBlamed: boolean;
   /** Whether too few servers have a log to know the cause. */
   readonly lacksLogs: boolean;
+  /** The servers whose logged stops have ended it. */
+  readonly stopped?: readonly string[];
+  /** If no line shows the beginning of its outage: the last line of a server that still ran before it. */
+  readonly lastSign?: Event;
   readonly because: Sentence;
   readonly proof: Proof;
 }
@@ -73,7 +83,10 @@ export interface Sync {
 
 export interface Finding extends Said {
   readonly kind:
+    | 'went-back'
     | 'forced-cluster'
+    | 'standalone'
+    | 'quota-full'
     | 'removed-member'
     | 'lost-data'
     | 'unresolved-name'
@@ -92,6 +105,8 @@ export interface Finding extends Said {
     | 'silent'
     | 'no-quorum';
   readonly id: string | null;
+  /** The other servers that it is about. In the JSON, each has a finding of its own. */
+  readonly others?: readonly string[];
   readonly at: number;
   /** What to check next. */
   readonly advice: Sentence;
@@ -99,16 +114,30 @@ export interface Finding extends Said {
   readonly lesson: string;
   /** The id of a shipped run that shows it. */
   readonly run?: string;
-  /** For a failed connection or lost data: the alarms that it explains, each by the number of its first line. */
+  /** For a failed connection, lost data or a full quota: the alarms that it explains, each by the number of its first line. */
   readonly explains?: readonly number[];
 }
 
 /** Whether a finding can be the reason why others fail to reach its server. */
 export const explainsAbsence = ({ kind }: Finding): boolean =>
-  !['slow-disk', 'late-heartbeats', 'admin-port', 'client-ahead', 'forced-cluster'].includes(kind);
+  !['slow-disk', 'late-heartbeats', 'admin-port', 'client-ahead', 'forced-cluster', 'went-back'].includes(kind);
 
-/** A forced new cluster can have lost confirmed writes, so it comes before everything else. */
-export const isForced = ({ kind }: Finding): boolean => kind === 'forced-cluster';
+/** After these, confirmed writes can be missing, so they come before everything else. */
+export const risksWrites = ({ kind }: Finding): boolean => kind === 'went-back' || kind === 'forced-cluster';
+
+/** What a server's own line shows about its epoch or term. */
+export interface Mark {
+  /**
+   * `loads`: it has at most this epoch after a start. `holds`: at least this epoch is on its disk.
+   * `supports`: it has helped to establish the leader of this epoch. `catchesUp`: it has got the data of that leader.
+   */
+  readonly how: 'loads' | 'holds' | 'supports' | 'catchesUp';
+  readonly epoch: number;
+  readonly leader: string | null;
+  /** The id of its cluster, if the product has one and a line shows it. */
+  readonly cluster: string | null;
+  readonly event: Event;
+}
 
 /** A time in which a server looked for a leader. */
 export interface Search {
@@ -143,6 +172,9 @@ export interface State {
     | 'leads'
     | 'closed'
     | 'silent'
+    | 'unreached'
+    | 'stopped'
+    | 'standalone'
     | 'removed';
   readonly era: number | null;
   /** The name of the server that it votes for or follows. */
@@ -158,7 +190,10 @@ export interface State {
 export interface Moment {
   readonly at: number;
   readonly id: string;
+  /** The role `unreached` only replaces `follows`. */
   readonly change?: Partial<State>;
+  /** The lines that show the change, unless `said` has them. */
+  readonly lines?: readonly number[];
   /** A message that arrives at this time. */
   readonly sent?: { readonly to: string; readonly token: Token };
   readonly said?: Said;

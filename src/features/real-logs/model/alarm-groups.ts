@@ -1,7 +1,7 @@
 import { groupBy } from '../../../engine/kernel/group-by';
 import type { Sentence } from '../../../engine/kernel/sentence';
 import { type Account, becomes, known, type Moment, type Reign, type Said } from './account';
-import { type Level, levels, type Series } from './alarm-rules';
+import { type AlarmRules, type Level, levels, type Series, wordingOf } from './alarm-rules';
 import { dateAndTime } from './calendar';
 import { logLimits } from './limits';
 import { distinct, type Log } from './log';
@@ -56,21 +56,36 @@ function howOften({ count, at, until, hasStamp }: Series): Sentence {
   return shared(!hasStamp ? 'alarm.after' : from === to ? 'alarm.at' : 'alarm.between', { count, from, to });
 }
 
+/** A server that its peer still fails to reach does not count as a follower. */
+export function withLostContacts(account: Account, open: readonly Series[], { transient }: AlarmRules): Account {
+  const moments = open.flatMap((each): Moment[] =>
+    each.peer !== null && each.until !== null && transient.test(wordingOf(each))
+      ? [{ at: each.until, id: each.peer, change: becomes('unreached'), lines: linesIn(each) }]
+      : [],
+  );
+  return { ...account, moments: [...account.moments, ...moments] };
+}
+
 /** A process takes this long to exit. */
 const exitMs = 2000;
 
-/** Tells fatal lines in the history. If a log ends with one, its server no longer counts as the leader or as a follower. */
+/** Tells the last fatal line of a process in the history. If a log ends with one, its server no longer counts as the leader or as a follower. */
 export function withFatalLines(account: Account, series: readonly Series[], log: Log<Fact>): Account {
-  const fatal = series.filter(({ level }) => level === 'fatal').sort((a, b) => (a.until ?? 0) - (b.until ?? 0));
+  const fatal = series.filter(({ level }) => level === 'fatal');
   const moments = account.servers.flatMap(({ id, name }): Moment[] => {
-    const last = fatal.findLast(({ by }) => by === id);
-    if (last === undefined || last.until === null) return [];
-    const because = last.hasStamp ? null : shared('fatal.later');
-    const said = { kind: 'fatal', says: shared('fatal', { name }), because, proof: known(linesIn(last)) };
-    const goesOn = log
-      .of(id, last.until + 1)
-      .some(({ kind, at }) => kind === 'start' || at > (last.until ?? 0) + exitMs);
-    return [{ at: last.until + (last.hasStamp ? 0 : 1), id, said, ...(!goesOn && { change: becomes('unknown') }) }];
+    const starts = log.all('start').filter(({ by }) => by === id);
+    const times = fatal
+      .flatMap((each) =>
+        each.by === id ? distinct([each.at, each.until]).flatMap((at) => (at === null ? [] : { each, at })) : [],
+      )
+      .sort((a, b) => a.at - b.at);
+    const lastOfProcess = new Map(times.map((time) => [starts.findLast(({ at }) => at <= time.at), time]));
+    return [...lastOfProcess.values()].map(({ each, at }) => {
+      const because = each.hasStamp ? null : shared('fatal.later');
+      const said = { kind: 'fatal', says: shared('fatal', { name }), because, proof: known(linesIn(each)) };
+      const goesOn = log.of(id, at + 1).some((event) => event.kind === 'start' || event.at > at + exitMs);
+      return { at: at + (each.hasStamp ? 0 : 1), id, said, ...(!goesOn && { change: becomes('unknown') }) };
+    });
   });
   const ended = (reign: Reign): Reign => {
     const { at, said } = moments.find(({ id, at, change }) => id === reign.id && at >= reign.from && change) ?? {};

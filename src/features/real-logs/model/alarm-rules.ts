@@ -30,6 +30,8 @@ export interface Series extends Omit<Alarm, 'address'> {
   /** If not, `at` is the time of an earlier line. */
   readonly hasStamp: boolean;
   readonly count: number;
+  /** The number of its last line in its file. */
+  readonly lastLine: number;
   /** It has repeated more often and for longer than a restart or an election explains. */
   readonly isPersistent: boolean;
   /** `quotes` has the first line of each. */

@@ -22,11 +22,14 @@ export function unexplained(
   const reasons = all.filter((each) => each.level === 'fatal' && !isExit(each));
   const told = placesTold(account, log);
   const isTold = ({ quotes }: Series): boolean => quotes.some((quote) => told.has(placeOf(quote)));
-  const [hasStopped, diagnosed] = [stopsIn(account), new Set(account.findings.map(({ kind }) => kind))];
+  const [roleOfPeer, diagnosed] = [rolesIn(account), new Set(account.findings.map(({ kind }) => kind))];
   const isConnection = (each: Series): boolean => rules.failedConnection?.test(wordingOf(each)) === true;
   // Closed connections do not show whether the host of a peer still answers. Dials that go on failing do.
   const isAbsent = (each: Series): boolean =>
-    hasDiagnosedPeer(each, account.findings) || (hasStopped(each) && !(isConnection(each) && each.count > 1));
+    hasDiagnosedPeer(each, account.findings) ||
+    roleOfPeer(each).some(
+      (role) => role === 'stopped' || (role === 'closed' && !(isConnection(each) && each.count > 1)),
+    );
   const open = withoutCopies(all).filter((each) => {
     const wording = wordingOf(each);
     if (isExit(each)) return !reasons.some((reason) => isNear(reason, each));
@@ -45,10 +48,11 @@ export function unexplained(
     .flat();
   // In a few pasted lines, a single warning can be all there is to say.
   if (weighty.length + account.findings.length + account.reigns.length === 0) return open;
-  // An excerpt that repeats the failure of one peer can have a single line about the next.
-  const peers = new Set(weighty.filter(isConnection).map(({ peer }) => peer));
+  // Trouble with a peer that no later line ends must not vanish beside a warning that only repeats for longer.
+  const peers = new Set(weighty.map(({ peer }) => peer));
+  const countsSingles = weighty.some(isConnection) || account.findings.length + account.reigns.length === 0;
   const isOtherPeer = (each: Series): boolean =>
-    peers.size > 0 && each.peer !== null && !peers.has(each.peer) && isConnection(each) && !weighty.includes(each);
+    peers.size > 0 && each.peer !== null && !peers.has(each.peer) && (each.count > 1 || countsSingles);
   return [...weighty, ...open.filter(isOtherPeer)];
 }
 
@@ -102,15 +106,18 @@ function placesTold({ findings, remarks, reigns, moments }: Account, log: Log<Fa
   return new Set(log.events.flatMap(({ quotes }) => quotes.filter(({ id }) => ids.has(id)).map(placeOf)));
 }
 
-/** Whether the history says that the peer of an alarm had stopped. */
-function stopsIn({ reigns, moments }: Account): (series: Series) => boolean {
+/** What the history says about the peer of an alarm, at its last line and a little earlier. */
+function rolesIn({ reigns, moments }: Account): (series: Series) => readonly (string | undefined)[] {
   const changes = [
-    ...reigns.flatMap(({ id, ending }) => (ending?.cause === 'closed' ? { id, at: ending.at, role: 'closed' } : [])),
-    ...moments.flatMap(({ id, at, change }) => (change?.role ? { id, at, role: change.role } : [])),
+    ...reigns.flatMap(({ id, ending }) =>
+      ending?.cause === 'closed' && !ending.stopped ? { id, at: ending.at, role: 'closed' } : [],
+    ),
+    ...moments.flatMap(({ id, at, change }) =>
+      change?.role && change.role !== 'unreached' ? { id, at, role: change.role } : [],
+    ),
   ].sort((a, b) => a.at - b.at);
   return ({ peer, until }) =>
-    peer !== null &&
-    [-nearMs, 0].some(
-      (shift) => changes.findLast(({ id, at }) => id === peer && at <= (until ?? 0) + shift)?.role === 'closed',
-    );
+    peer === null
+      ? []
+      : [-nearMs, 0].map((shift) => changes.findLast(({ id, at }) => id === peer && at <= (until ?? 0) + shift)?.role);
 }

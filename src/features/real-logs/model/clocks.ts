@@ -18,6 +18,8 @@ export interface Clock {
   readonly offsetMs: number;
   /** If not, the messages show only that the offset is at least this large. */
   readonly isMeasured: boolean;
+  /** How far apart the offsets are that the messages allow. */
+  readonly spreadMs: number;
   readonly lines: readonly number[];
 }
 
@@ -50,6 +52,7 @@ export function clocksOf(servers: readonly string[], messages: readonly Message[
   const order = [...ids.keys()].sort((a, b) => support(b) - support(a));
   const offsets = new Map(order.slice(0, 1).map((first) => [first, 0]));
   const [unknown, rough] = [new Set<number>(), new Set<number>()];
+  const spreads = new Map<number, number>();
   for (const _ of order) {
     const next = order.find(
       (b) => !offsets.has(b) && !unknown.has(b) && [...offsets.keys()].some((a) => isLinked(a, b)),
@@ -57,6 +60,7 @@ export function clocksOf(servers: readonly string[], messages: readonly Message[
     if (next === undefined) break;
     const low = Math.max(...[...offsets].map(([a, offset]) => offset - most(next, a)));
     const high = Math.min(...[...offsets].map(([a, offset]) => offset + most(a, next)));
+    spreads.set(next, Math.abs(high - low));
     if (low <= slackMs && high >= -slackMs) offsets.set(next, 0);
     else if (isNarrow(low, high)) offsets.set(next, Math.round((low + high) / 2));
     else if (areUnique && low < high) {
@@ -69,7 +73,10 @@ export function clocksOf(servers: readonly string[], messages: readonly Message[
       ids.flatMap((_, b) => [tightest[a]?.[b], tightest[b]?.[a]].flatMap((it) => (it ? [it.sent, it.received] : []))),
     );
   return new Map(
-    [...offsets].map(([a, offsetMs]) => [ids[a] ?? '', { offsetMs, isMeasured: !rough.has(a), lines: linesAbout(a) }]),
+    [...offsets].map(([a, offsetMs]) => [
+      ids[a] ?? '',
+      { offsetMs, isMeasured: !rough.has(a), spreadMs: spreads.get(a) ?? 0, lines: linesAbout(a) },
+    ]),
   );
 }
 

@@ -33,6 +33,10 @@ export function searchesIn(attempts: readonly Attempt[], isProof: (event: Event)
   });
 }
 
+/** Until when servers look for a leader without a gap, from a time on. */
+export const searchedUntil = (searches: readonly Search[], time: number): number =>
+  searches.reduce((end, { from, to }) => (from <= end + longestPauseMs ? Math.max(end, to) : end), time);
+
 /** Withdraws each outage that spans a gap in the logs, and says for each that it is unknown. */
 export function withoutGaps(account: Account): { readonly account: Account; readonly gaps: readonly Said[] } {
   const searches = account.searches.toSorted((a, b) => a.from - b.from);
@@ -41,10 +45,7 @@ export function withoutGaps(account: Account): { readonly account: Account; read
   const reigns = account.reigns.map((reign, i) => {
     const [{ ending }, next] = [reign, account.reigns[i + 1]];
     if (!ending?.isOutage || next === undefined) return reign;
-    const seen = searches.reduce(
-      (end, { from, to }) => (from <= end + longestPauseMs ? Math.max(end, to) : end),
-      ending.at,
-    );
+    const seen = searchedUntil(searches, ending.at);
     // Servers that are down log nothing.
     const wasDown = starts.some((at) => at > seen && at <= next.from) && isSuccessor(reign, next, account);
     if (next.from <= seen + longestPauseMs || wasDown) return reign;
@@ -53,7 +54,7 @@ export function withoutGaps(account: Account): { readonly account: Account; read
     gaps.push({ kind: 'gap', says: shared('gap', { from, to }), because: shared('gap.because'), proof });
     return { ...reign, ending: { ...ending, isOutage: false } };
   });
-  return { account: { ...account, reigns }, gaps };
+  return { account: { ...account, reigns, searches }, gaps };
 }
 
 /** Whether the epochs, or the disk of the next leader, show that nobody has led in between. */

@@ -2,18 +2,22 @@ import {
   type Account,
   explainsAbsence,
   type Finding,
-  isForced,
   known,
   membersIn,
+  nameIn,
   type Reign,
+  risksWrites,
   type Said,
+  type State,
 } from './account';
 import type { AlarmGroup } from './alarm-groups';
 import { timeOfDay } from './calendar';
-import { type History, outagesOf } from './history';
+import { type History, isOpenEnded } from './history';
+import { logLimits } from './limits';
 import type { Log } from './log';
-import { type Loss, lostLeader } from './loss';
-import { shared, spanText } from './sentences';
+import { type Loss, lostLeader, outageHeadlines } from './loss';
+import { shared } from './sentences';
+import { currentReign, leadsText } from './standing';
 import type { Fact } from './system';
 
 interface Conclusions {
@@ -24,114 +28,137 @@ interface Conclusions {
   readonly alarms: readonly AlarmGroup[];
   readonly gaps: readonly Said[];
   readonly refusals: Said | null;
+  readonly rollbacks: readonly Said[];
 }
 
-/** The sentences before and after the findings. A fault comes before a planned change, and a planned change before an all-clear. */
+const present = (...all: readonly (Said | null)[]): readonly Said[] => all.filter((each) => each !== null);
+
+/** The sentences before and after the findings. A fault comes before a planned change. None of them says that all is well. */
 export function headlinesOf(given: Conclusions): { readonly verdict: Said | null; readonly asides: readonly Said[] } {
-  const { account, history, log, findings, alarms, gaps, refusals } = given;
-  const { removals = null } = account;
+  const { account, history, findings, alarms, refusals, rollbacks } = given;
   const loss = lostLeader(account, history);
-  const refusing = refusals?.kind === 'refusing' ? refusals : null;
-  const present = (...all: readonly (Said | null)[]): readonly Said[] => all.filter((each) => each !== null);
-  if (findings.length > 0) {
-    const verdict = besideFindings(loss, findings, alarms);
-    return findings.some(isForced)
-      ? { verdict: null, asides: present(verdict, refusing, removals) }
-      : { verdict, asides: present(refusing, removals) };
+  const changes = present(
+    refusals?.kind === 'refusing' ? refusals : null,
+    account.removals ?? null,
+    inRoles(['stopped'], given),
+    ...outageHeadlines(account, loss),
+  );
+  if (findings.length === 0) {
+    const [verdict = null, ...asides] = withoutFindings(given, loss, changes);
+    return { verdict, asides };
   }
-  const found = besideAlarms(loss ?? gaps[0] ?? verdictOf(account, history), alarms);
-  const isCalm = ['healthy', 'recovered', 'unclear'].includes(found.kind);
-  // The logs of removed servers do not show how the cluster is now.
-  const isOutdated = removals !== null && !membersIn(account).some(({ id }) => log.byServer.has(id));
-  const calm = refusing || isOutdated ? null : found.kind === 'healthy' ? (refusals ?? found) : found;
-  const isFault = !isCalm && (found.kind === 'alarmed' || !isOutdated);
-  const [verdict = null, ...asides] = isFault
-    ? present(found, refusing, removals)
-    : present(refusing, removals, isCalm ? calm : found);
-  return { verdict, asides };
+  // Only the diagnosis of a cause comes before a fatal line.
+  const others = present(...rollbacks, isDiagnosed(loss, findings) ? null : loss);
+  const isFatal =
+    alarms[0]?.kind === 'fatal' && (others.length > 0 || findings.every(({ explains }) => explains !== undefined));
+  const fatal = alarms[0] && isFatal ? { ...alarmed('fatal'), because: null, proof: alarms[0].proof } : null;
+  const first = present(fatal, ...others);
+  const all = [...first, ...changes];
+  return first.length === 0 || findings.some(risksWrites)
+    ? { verdict: null, asides: all }
+    : { verdict: all[0] ?? null, asides: all.slice(1) };
 }
 
-/** "Nothing is wrong" needs a leader, and all others following it. Less than that is only the lack of a known fault. */
-function verdictOf(account: Account, { lastStates, moments }: History): Said {
+function withoutFindings(given: Conclusions, loss: Loss | null, changes: readonly Said[]): readonly Said[] {
+  const { account, log, alarms, gaps, refusals, rollbacks } = given;
+  // The logs of removed servers do not show how the cluster is now.
+  const isOutdated = Boolean(account.removals) && !membersIn(account).some(({ id }) => log.byServer.has(id));
+  const trouble = loss ?? gaps[0] ?? (isOutdated ? null : openQuestion(given));
+  const level = alarms[0]?.kind;
+  const isMild = level === 'warning' && alarms.every(({ peers }) => peers.length === 0);
+  const hasLeader = currentReign(account) !== undefined;
+  if (level !== undefined && !(isMild && hasLeader && trouble === null)) {
+    const isLess = level === 'warning' ? loss !== null || trouble?.kind === 'unexplained' : level === 'error' && loss;
+    return present(isLess ? null : alarmed(level), ...rollbacks, trouble, ...changes);
+  }
+  const told = present(...rollbacks, trouble, ...changes, refusals?.kind === 'refused' ? refusals : null);
+  const isOpen = trouble !== null || isOutdated || told.some(({ kind }) => kind === 'refusing' || kind === 'disorder');
+  return isOpen && !isMild
+    ? told
+    : [...told, noKnownFault(account, isMild ? 'warned' : told.length > 0 ? 'else' : 'only')];
+}
+
+const alarmed = (level: string): Said => ({
+  kind: 'alarmed',
+  says: shared('verdict.alarmed', { level }),
+  because: shared('verdict.alarmed.because'),
+  proof: known([]),
+});
+
+function noKnownFault(account: Account, variant: 'only' | 'else' | 'warned'): Said {
+  const reign = currentReign(account);
+  const without = account.reigns.length === 0 ? shared('verdict.neverLeader') : null;
+  return {
+    kind: variant === 'warned' ? variant : 'no-known-fault',
+    says: shared(`verdict.noKnownFault.${variant}`),
+    because: reign ? leadsText(reign, nameIn(account, reign.id)) : without,
+    proof: reign?.proof ?? known([]),
+  };
+}
+
+/** What the logs show without its cause or its outcome. */
+function openQuestion(given: Conclusions): Said | null {
+  const { account, history } = given;
   const { reigns } = account;
-  const [servers, outages] = [membersIn(account), outagesOf(reigns)];
-  const last = reigns.at(-1);
-  const nameOf = (reign: Reign): string => account.servers.find(({ id }) => id === reign.id)?.name ?? '?';
-  const lost = reigns.findLast(({ id, ending }) => ending?.lacksLogs && servers.some((server) => server.id === id));
+  const members = membersIn(account);
+  const isUnexplained = ({ id, ending }: Reign, i: number): boolean =>
+    members.some((server) => server.id === id) &&
+    ending !== null &&
+    (ending.lacksLogs || (isOpenEnded(ending) && !ending.isOutage && i < reigns.length - 1));
+  const lost = reigns.findLast(isUnexplained);
   if (lost?.ending) {
     const { because, proof } = lost.ending;
-    return { kind: 'unexplained', says: shared('verdict.unexplained', { name: nameOf(lost) }), because, proof };
-  }
-  const unclear = { kind: 'unclear', says: shared('verdict.unclear') };
-  if (last === undefined) {
-    // A fragment can show how a leader loses its majority, and lack its election.
-    const resignation = moments.findLast(({ said }) => said?.kind === 'stepsDown' || said?.kind === 'givesUp')?.said;
-    return resignation
-      ? { ...resignation, kind: unclear.kind }
-      : { ...unclear, because: shared('verdict.neverLeader'), proof: known([]) };
-  }
-  const { ending, proof } = last;
-  const name = nameOf(last);
-  if (ending !== null)
     return {
-      ...unclear,
-      says: shared('verdict.ended', { name, at: timeOfDay(ending.at) }),
-      because: shared('verdict.noLeader'),
-      proof: known(ending.proof.lines),
+      kind: 'unexplained',
+      says: shared('verdict.unexplained', { name: nameIn(account, lost.id) }),
+      because,
+      proof,
     };
-  const names = servers
-    .filter(({ id }) => id !== last.id && lastStates.get(id)?.role !== 'follows')
-    .map((server) => server.name);
-  const count = outages.length;
-  const time = spanText(outages.reduce((sum, { from, to }) => sum + (to ?? from) - from, 0));
-  const gone = servers
-    .filter(({ id }) => id !== last.id && ['closed', 'silent'].includes(lastStates.get(id)?.role ?? ''))
-    .map((server) => server.name);
-  const missing = { ...unclear, because: shared('verdict.missing', { name, names }), proof };
-  if (gone.length > 0) return { ...missing, kind: 'gone', says: shared('verdict.gone', { names: gone }) };
-  if (names.length > 0)
-    return count === 0 ? missing : { ...missing, says: shared('verdict.hadOutages', { count, time }) };
-  // A fragment can name nobody but the leader.
-  const follow = servers.length > 1 ? shared('verdict.follow', { name }) : null;
-  return count === 0
-    ? { kind: 'healthy', says: shared('verdict.healthy'), because: follow, proof }
-    : {
-        kind: 'recovered',
-        says: shared('verdict.recovered'),
-        because: shared('verdict.outages', { name, count, time }),
-        proof,
-      };
+  }
+  const last = reigns.at(-1);
+  // A fragment can show how a leader loses its majority, and lack its election.
+  if (last === undefined)
+    return history.moments.findLast(({ said }) => said?.kind === 'stepsDown' || said?.kind === 'givesUp')?.said ?? null;
+  const { ending } = last;
+  if (ending === null) return inRoles(['closed', 'silent', 'unreached'], given);
+  if (ending.isOutage || ending.stopped) return null;
+  return {
+    kind: 'ended',
+    says: shared('verdict.ended', { name: nameIn(account, last.id), at: timeOfDay(ending.at) }),
+    because: shared('verdict.noLeader'),
+    proof: known(ending.proof.lines),
+  };
+}
+
+/** The headline for the members whose newest line shows a stop, or a lost contact. */
+function inRoles(roles: readonly State['role'][], { account, history, log }: Conclusions): Said | null {
+  const found = membersIn(account).flatMap(({ id, name }) => {
+    const seen = history.newest.get(id);
+    // Its own later lines can show a contact in the other direction.
+    if (seen?.state.role === 'unreached' && log.endOf(id) > seen.at) return [];
+    // The fatal line before an exit is quoted.
+    return seen && roles.includes(seen.state.role) && seen.kind !== 'exits' ? { ...seen, name } : [];
+  });
+  if (found.length === 0) return null;
+  const kind = roles.includes('stopped') ? 'stopped' : 'gone';
+  const values = { names: found.map(({ name }) => name), count: found.length };
+  const reign = currentReign(account);
+  return {
+    kind,
+    says: shared(`verdict.${kind}`, values),
+    because:
+      kind === 'stopped'
+        ? shared('verdict.stopped.because', { ...values, at: timeOfDay(Math.max(...found.map(({ at }) => at))) })
+        : reign
+          ? leadsText(reign, nameIn(account, reign.id))
+          : null,
+    proof: known(found.flatMap(({ lines }) => lines).slice(0, logLimits.proof)),
+  };
 }
 
 /** These show that a server is away, but not why. */
 const symptoms: readonly Finding['kind'][] = ['silent', 'connection-refused', 'connection-timeout'];
 
-/** Only a diagnosis that says why the leader stays away replaces its loss as the headline. Failed connections do not hide a fatal line. */
-function besideFindings(loss: Loss | null, findings: readonly Finding[], alarms: readonly AlarmGroup[]): Said | null {
-  if (alarms[0]?.kind === 'fatal' && findings.every(({ explains }) => explains !== undefined))
-    return {
-      kind: 'alarmed',
-      says: shared('verdict.alarmed', { level: 'fatal' }),
-      because: null,
-      proof: alarms[0].proof,
-    };
-  return findings.some((each) => each.id === loss?.id && !symptoms.includes(each.kind) && explainsAbsence(each))
-    ? null
-    : loss;
-}
-
-/** No all-clear stands beside an alarm. Only a warning that is about no other server leaves the elections in order. */
-function besideAlarms(verdict: Said, alarms: readonly AlarmGroup[]): Said {
-  const level = alarms[0]?.kind;
-  if (level === undefined || (level === 'warning' && verdict.kind === 'unexplained')) return verdict;
-  if (verdict.kind === 'lost' && level !== 'fatal') return verdict;
-  const isInOrder = verdict.kind === 'healthy' || verdict.kind === 'recovered';
-  if (isInOrder && level === 'warning' && alarms.every(({ peers }) => peers.length === 0))
-    return { ...verdict, kind: 'warned', says: shared('verdict.warned') };
-  return {
-    kind: 'alarmed',
-    says: shared('verdict.alarmed', { level }),
-    because: shared('verdict.alarmed.because'),
-    proof: known([]),
-  };
-}
+/** Only a diagnosis that says why the leader stays away replaces its loss as the headline. */
+const isDiagnosed = (loss: Loss | null, findings: readonly Finding[]): boolean =>
+  findings.some((each) => each.id === loss?.id && !symptoms.includes(each.kind) && explainsAbsence(each));

@@ -6,13 +6,14 @@ import {
   type Ending,
   type Moment,
   membersIn,
+  nameIn,
   type Reign,
   type State,
   unknownState,
 } from './account';
-import { timeOfDay } from './calendar';
+import { dateAndTime, timeOfDay } from './calendar';
 import { logLimits } from './limits';
-import { distinct, type Log, within } from './log';
+import { distinct, type Log, linesOf, within } from './log';
 import { sayerOf, shared, spanText } from './sentences';
 import type { Fact } from './system';
 
@@ -21,6 +22,16 @@ export interface History {
   readonly chapters: readonly Chapter[];
   readonly moments: readonly Moment[];
   readonly lastStates: ReadonlyMap<string, State>;
+  /** For each server, the last change of its role that a line shows. */
+  readonly newest: ReadonlyMap<string, Sighted>;
+}
+
+export interface Sighted {
+  readonly at: number;
+  readonly state: State;
+  readonly lines: readonly number[];
+  /** The kind of its sentence in the history, if it has one. */
+  readonly kind: string | undefined;
 }
 
 export interface Chapter {
@@ -43,16 +54,22 @@ export interface Outage {
 export const outagesOf = (reigns: readonly Reign[]): readonly Outage[] =>
   reigns.flatMap(({ ending }, i) => (ending?.isOutage ? [outageOf(ending, reigns[i + 1])] : []));
 
-const outageOf = ({ at, isCoarse, proof }: Ending, next: Reign | undefined): Outage => ({
+const outageOf = ({ at, isCoarse, proof, lastSign }: Ending, next: Reign | undefined): Outage => ({
   from: at,
   to: next?.from ?? null,
   plusMinusMs: isCoarse ? 2000 : 1000,
-  lines: distinct([...proof.lines.slice(0, logLimits.proof - 1), ...(next?.proof.lines.slice(0, 1) ?? [])]),
+  lines: distinct([
+    ...linesOf(lastSign).slice(0, 1),
+    ...proof.lines.slice(0, logLimits.proof - 2),
+    ...(next?.proof.lines.slice(0, 1) ?? []),
+  ]),
 });
+
+type Step = Moment & { readonly isEnding?: true };
 
 export function historyOf(account: Account, log: Log<Fact>, catalogue: string): History {
   const { reigns, findings } = account;
-  const all: readonly Moment[] = [
+  const all: readonly Step[] = [
     // With whole seconds, a campaign has the same time as its success, so the order of these two matters.
     ...account.moments,
     ...reigns.flatMap((reign, i) => momentsOfReign(reign, reigns[i + 1], account, catalogue)),
@@ -65,25 +82,45 @@ export function historyOf(account: Account, log: Log<Fact>, catalogue: string): 
     ...afterLogs(account, log),
   ];
   const lastStates = new Map<string, State>();
+  const newest = new Map<string, Sighted>();
   const moments = all
     .toSorted((a, b) => a.at - b.at)
-    .flatMap(({ change, ...rest }): Moment[] => {
+    .flatMap((step): Moment[] => {
+      const { change: wanted, isEnding: _, lines = step.said?.proof.lines, ...rest } = step;
       const before = lastStates.get(rest.id) ?? unknownState;
+      const change = isOutdated(step, before) ? undefined : wanted;
       // The end of its log changes nothing for a server that has left.
       if (before.role === 'removed' && !rest.said && (change?.role ?? 'unknown') === 'unknown') return [];
       // Beyond its log, only other servers say what it did.
       const isHearsay = change?.role !== undefined && rest.at > log.endOf(rest.id);
       const state = { ...before, ...change, ...(isHearsay && { isInferred: true }) };
       lastStates.set(rest.id, state);
+      if (change?.role !== undefined && lines !== undefined)
+        newest.set(rest.id, { at: rest.at, state, lines, kind: rest.said?.kind });
       if (Object.values(state).join() !== Object.values(before).join()) return [{ ...rest, change: state }];
       return rest.said || rest.sent ? [rest] : [];
     });
-  return { chapters: chaptersOf(account, moments[0]?.at ?? 0, catalogue), moments, lastStates };
+  return { chapters: chaptersOf(account, moments[0]?.at ?? 0, catalogue), moments, lastStates, newest };
 }
 
-const nameIn = ({ servers }: Account, id: string): string => servers.find((server) => server.id === id)?.name ?? '?';
+/** A lost contact contradicts only a server that follows, and the end of a reign says nothing new about one that has left office. */
+function isOutdated({ change, isEnding }: Step, { role }: State): boolean {
+  return isEnding ? role !== 'leads' && role !== 'unknown' : change?.role === 'unreached' && role !== 'follows';
+}
 
-function momentsOfReign(reign: Reign, next: Reign | undefined, account: Account, catalogue: string): readonly Moment[] {
+/** Whether the beginning of an outage can be earlier than any line shows. */
+export const isOpenEnded = ({ cause, stopped }: Ending): boolean => cause === 'unknown' && stopped === undefined;
+
+/** When the servers were last seen before an outage whose beginning is not logged. */
+export const lastSignText = ({ lastSign, at }: Ending, account: Account): Sentence | undefined =>
+  lastSign &&
+  shared('outage.lastSign', {
+    name: nameIn(account, lastSign.by),
+    at: dateAndTime(lastSign.at).slice(0, 19),
+    time: spanText(at - lastSign.at),
+  });
+
+function momentsOfReign(reign: Reign, next: Reign | undefined, account: Account, catalogue: string): readonly Step[] {
   const say = sayerOf(catalogue);
   const { id, epoch, from, voters, proof, ending } = reign;
   const name = nameIn(account, id);
@@ -93,8 +130,14 @@ function momentsOfReign(reign: Reign, next: Reign | undefined, account: Account,
   const because = !isKnown ? shared('leads.hearsay') : names.length > 1 ? shared('leads.voters', { names }) : null;
   const begins = { at: from, id, change: becomes('leads', epoch), said: { kind: 'leads', says, because, proof } };
   if (ending === null) return [begins];
-  const { cause, at } = ending;
-  const said = { kind: cause, says: shared(`ended.${cause}`, { name }), because: ending.because, proof: ending.proof };
+  const { cause, at, stopped } = ending;
+  const kind = stopped ? 'stops' : cause;
+  const said = {
+    kind: stopped ? 'ends' : cause,
+    says: shared(`ended.${kind}`, { name }),
+    because: ending.because,
+    proof: ending.proof,
+  };
   const changes = {
     closed: becomes('closed'),
     silent: { ...becomes('silent', epoch), isInferred: true },
@@ -102,13 +145,14 @@ function momentsOfReign(reign: Reign, next: Reign | undefined, account: Account,
   };
   // Otherwise it believes that it leads until its own log says that it does not.
   const isGone = cause === 'closed' || cause === 'silent' || cause === 'unknown';
-  const ends = { at, id, said, ...(isGone && { change: changes[cause] }) };
+  const change = stopped?.includes(id) ? becomes('stopped') : isGone && !stopped && changes[cause];
+  const ends: Step = { at, id, said, isEnding: true, ...(change && { change }) };
   if (!ending.isOutage || next === undefined) return [begins, ends];
   const outage = {
     kind: 'outage',
-    // Without the cause, it can have begun before any line shows it.
-    says: shared(cause === 'unknown' ? 'outage.atLeast' : 'outage', { time: spanText(next.from - at) }),
-    because: shared('outage.because', { from: timeOfDay(at), to: timeOfDay(next.from) }),
+    says: shared(isOpenEnded(ending) ? 'outage.atLeast' : 'outage', { time: spanText(next.from - at) }),
+    because:
+      lastSignText(ending, account) ?? shared('outage.because', { from: timeOfDay(at), to: timeOfDay(next.from) }),
     proof: { lines: outageOf(ending, next).lines, inferredBy: shared('rule.outage') },
   };
   return [begins, ends, { at: next.from + 1, id: next.id, said: outage }];

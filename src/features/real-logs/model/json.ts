@@ -25,7 +25,11 @@ export function jsonOf(report: Report) {
       lines: places(lines),
     })),
     syncs: syncs.map(({ id, epoch, mode, at, lines }) => ({ id, epoch, mode, at: isoText(at), lines: places(lines) })),
-    findings: findings.map(({ kind, id, proof }) => ({ kind, id, lines: places(proof.lines) })),
+    findings: findings
+      .flatMap(({ kind, id, others = [], proof }) =>
+        [id, ...others].map((id) => ({ kind, id, lines: places(proof.lines) })),
+      )
+      .filter(({ kind, id }, i, all) => all.findIndex((each) => each.kind === kind && each.id === id) === i),
     unexplained: [...alarms, ...connectionAlarms].map(
       ({ kind, ids, peers, message, cause, count, at, until, proof }, i) => ({
         level: kind,

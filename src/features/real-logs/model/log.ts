@@ -62,6 +62,9 @@ type Quoted = Pick<Event, 'quotes'>;
 export const linesOf = (...events: readonly (Quoted | readonly Quoted[] | null | undefined)[]): readonly number[] =>
   distinct(events.flat().flatMap((event) => event?.quotes.map(({ id }) => id) ?? [])).slice(0, logLimits.proof);
 
+/** A log can go on in the next file. Within one file, it does not go on where the time jumps back. */
+export const isSameLog = (a: Event, b: Event): boolean => a.part === b.part || a.quotes[0]?.file !== b.quotes[0]?.file;
+
 export const distinct = <T>(items: readonly T[]): T[] => [...new Set(items)];
 
 /** How many of the voters are a majority. No cluster that can lose a server has fewer than three. */

@@ -1,6 +1,9 @@
-import { type Account, known, membersIn, type Reign, type Said } from './account';
+import { type Account, known, membersIn, nameIn, type Said } from './account';
 import { timeOfDay } from './calendar';
-import { type History, outagesOf } from './history';
+import { searchedUntil } from './gaps';
+import { type History, isOpenEnded, lastSignText, outagesOf } from './history';
+import { logLimits } from './limits';
+import { distinct } from './log';
 import { shared, spanText } from './sentences';
 
 /** A headline about a server that the cluster has lost. */
@@ -8,11 +11,10 @@ export interface Loss extends Said {
   readonly id: string;
 }
 
-/** The latest leader that was lost, if no line shows that it has followed or led since. Nobody waits for one that was removed. */
+/** The latest leader that was lost, if no line shows that it has followed or led since. Nobody waits for one that was removed or stopped. */
 export function lostLeader(account: Account, { moments }: History): Loss | null {
-  const { servers, reigns } = account;
+  const { reigns } = account;
   const members = new Set(membersIn(account).map(({ id }) => id));
-  const nameOf = ({ id }: Reign): string => servers.find((server) => server.id === id)?.name ?? '?';
   const lastActive = new Map(
     moments.flatMap(({ id, at, change }) => (change?.role === 'follows' || change?.role === 'leads' ? [[id, at]] : [])),
   );
@@ -20,6 +22,7 @@ export function lostLeader(account: Account, { moments }: History): Loss | null 
     ({ id, ending }, i) =>
       ending?.isOutage === true &&
       !ending.lacksLogs &&
+      ending.stopped === undefined &&
       members.has(id) &&
       ending.cause !== 'handover' &&
       !reigns.slice(i + 1).some((later) => later.id === id) &&
@@ -27,21 +30,50 @@ export function lostLeader(account: Account, { moments }: History): Loss | null 
   );
   const [lost, next] = [reigns[index], reigns[index + 1]];
   if (!lost?.ending) return null;
-  const { at, cause, proof } = lost.ending;
-  const values = { name: nameOf(lost), at: timeOfDay(at) };
+  const { at, proof } = lost.ending;
+  const beginning = isOpenEnded(lost.ending) ? 'open' : 'known';
+  const values = { name: nameIn(account, lost.id), at: timeOfDay(at), beginning };
+  const common = { kind: 'lost', id: lost.id };
   if (next === undefined)
-    return {
-      kind: 'lost',
-      id: lost.id,
-      says: shared('verdict.lostLast', values),
-      because: shared('verdict.noLeader'),
-      proof,
-    };
+    return { ...common, says: shared('verdict.lostLast', values), because: lastingText(account, at), proof };
   return {
-    kind: 'lost',
-    id: lost.id,
+    ...common,
     says: shared('verdict.lost', values),
-    because: shared('verdict.successor', { name: nameOf(next), time: spanText(next.from - at), cause }),
+    because: shared('verdict.successor', { name: nameIn(account, next.id), time: spanText(next.from - at), beginning }),
     proof: known(outagesOf([lost, next])[0]?.lines ?? proof.lines),
   };
+}
+
+function lastingText({ searches }: Account, from: number): Said['says'] {
+  const ms = searchedUntil(searches, from) - from;
+  return ms < 1000 ? shared('verdict.noLeader') : shared('verdict.searched', { time: spanText(ms) });
+}
+
+/** The headlines for the outages that have ended and for one that lasts, unless `loss` says the same. */
+export function outageHeadlines(account: Account, loss: Loss | null): readonly Said[] {
+  const { reigns } = account;
+  const over = outagesOf(reigns).filter(({ to }) => to !== null);
+  const open = reigns.slice(0, -1).flatMap(({ ending }) => (ending?.isOutage && isOpenEnded(ending) ? ending : []));
+  const last = reigns.at(-1);
+  const isLastLost = loss !== null && loss.id === last?.id;
+  const unlogged = open.findLast(({ lastSign }) => lastSign);
+  const time = spanText(over.reduce((sum, { from, to }) => sum + (to ?? from) - from, 0));
+  const lines = [...over.filter(({ from }) => from === unlogged?.at), ...over].flatMap((outage) => outage.lines);
+  const past: Said = {
+    kind: 'outages',
+    says: shared('verdict.outages', { count: over.length, time, beginning: open.length > 0 ? 'open' : 'known' }),
+    because: (unlogged && lastSignText(unlogged, account)) ?? null,
+    proof: known(distinct(lines).slice(0, logLimits.proof)),
+  };
+  const isTold = loss !== null && !isLastLost && over.length === 1 && unlogged === undefined;
+  const headlines = over.length === 0 || isTold ? [] : [past];
+  if (!last?.ending?.isOutage || (isLastLost && !last.ending.lastSign)) return headlines;
+  const { ending } = last;
+  const lasting: Said = {
+    kind: 'lasting',
+    says: shared('verdict.lasting', { at: timeOfDay(ending.at), beginning: isOpenEnded(ending) ? 'open' : 'known' }),
+    because: lastSignText(ending, account) ?? lastingText(account, ending.at),
+    proof: known(outagesOf([last])[0]?.lines ?? []),
+  };
+  return [lasting, ...headlines];
 }

@@ -2,15 +2,15 @@ import { groupBy } from '../../../engine/kernel/group-by';
 import {
   type Account,
   type Finding,
-  isForced,
   known,
   type Reign,
+  risksWrites,
   type Said,
   type Search,
   type Server,
   type Sync,
 } from './account';
-import { type AlarmGroup, alarmGroups, withFatalLines } from './alarm-groups';
+import { type AlarmGroup, alarmGroups, withFatalLines, withLostContacts } from './alarm-groups';
 import type { Series } from './alarm-rules';
 import { explainedBy, passedOf, unexplained } from './alarms';
 import type { Clock } from './clocks';
@@ -19,8 +19,11 @@ import { headlinesOf } from './headlines';
 import { type History, historyOf, type Outage, outagesOf } from './history';
 import { logLimits } from './limits';
 import type { Log } from './log';
+import { withRestarts } from './restarts';
 import { sayerOf, shared, spanText } from './sentences';
+import { standingOf } from './standing';
 import type { Fact, Quote, System } from './system';
+import { wentBackIn } from './went-back';
 
 /** Everything that Ensemble says about some logs. Only `quotes` and the alarms have text of them. `findings` can name a host, and `notes` a file. */
 export interface Report extends History {
@@ -33,12 +36,14 @@ export interface Report extends History {
   readonly findings: readonly Finding[];
   /** What no finding explains. */
   readonly alarms: readonly AlarmGroup[];
-  /** What the findings of failed connections and lost data explain. Programs look for these among the unexplained alarms. */
+  /** What the findings of failed connections, lost data and a full quota explain. Programs look for these among the unexplained alarms. */
   readonly connectionAlarms: readonly AlarmGroup[];
   /** The headline if there is no finding, or none that explains why a lost leader stays away. */
   readonly verdict: Said | null;
   /** What else belongs above the history. It comes after the findings. */
   readonly asides: readonly Said[];
+  /** Who leads, and what the newest line about each other member shows. */
+  readonly standing: readonly Said[];
   readonly remarks: readonly Said[];
   /** What was missing, corrected or skipped. */
   readonly notes: readonly Said[];
@@ -59,9 +64,9 @@ interface Yield {
 
 export function reportOf(system: System, log: Log<Fact>, clocks: ReadonlyMap<string, Clock>, read: Yield): Report {
   const { name, catalogue } = system;
-  const { account: concluded, gaps } = withoutGaps(system.account(log));
+  const { account: concluded, gaps } = withoutGaps(withRestarts(system.account(log), log));
   const open = unexplained(read.series, system.alarms, concluded, log);
-  const account = withFatalLines(concluded, open, log);
+  const account = withLostContacts(withFatalLines(concluded, open, log), open, system.alarms);
   const ofAlarms = system.diagnose(open, concluded, log);
   const ofConnections = ofAlarms.filter(({ explains }) => explains !== undefined);
   const all = [...concluded.findings, ...ofAlarms];
@@ -80,18 +85,35 @@ export function reportOf(system: System, log: Log<Fact>, clocks: ReadonlyMap<str
     hasLog: log.byServer.has(server.id),
     clockMs: clocks.get(server.id)?.offsetMs ?? null,
   }));
-  const inOrder = all.toSorted((a, b) => Number(isForced(b)) - Number(isForced(a)) || a.at - b.at);
+  const wentBack = wentBackIn({ ...concluded, findings: all }, log, clocks, system);
+  const inOrder = [...wentBack.findings, ...all].sort(
+    (a, b) => Number(risksWrites(b)) - Number(risksWrites(a)) || a.at - b.at,
+  );
   const causes = [...groupBy(inOrder, ({ kind, id }) => `${kind} ${id}`).values()].flatMap((same) => same.slice(0, 1));
   // It is a symptom, so it comes after the causes.
   const findings = [...causes, ...noQuorum(account, catalogue)];
   const history = historyOf(
-    { ...account, findings: findings.filter((each) => !ofAlarms.includes(each)) },
+    {
+      ...account,
+      moments: [...account.moments, ...wentBack.moments],
+      findings: findings.filter((each) => !ofAlarms.includes(each)),
+    },
     log,
     catalogue,
   );
   const outages = outagesOf(account.reigns);
   const refusals = system.refusalsIn?.(passedOf(read.series, open), log) ?? null;
-  const { verdict, asides } = headlinesOf({ account, history, log, findings, alarms: groups, gaps, refusals });
+  const { verdict, asides } = headlinesOf({
+    account,
+    history,
+    log,
+    findings,
+    alarms: groups,
+    gaps,
+    refusals,
+    rollbacks: wentBack.headlines,
+  });
+  const standing = standingOf(account, history);
   const nameless = log.named.length === 0 && read.series.every(({ by }) => by === null) ? [note('nameless', {})] : [];
   const notes = [
     ...gaps.filter((gap) => gap !== verdict && !asides.includes(gap)),
@@ -103,6 +125,7 @@ export function reportOf(system: System, log: Log<Fact>, clocks: ReadonlyMap<str
   const proved = [
     ...(verdict ? [verdict] : []),
     ...asides,
+    ...standing,
     ...reigns,
     ...findings,
     ...alarms,
@@ -128,6 +151,7 @@ export function reportOf(system: System, log: Log<Fact>, clocks: ReadonlyMap<str
     connectionAlarms,
     verdict,
     asides,
+    standing,
     remarks,
     notes,
     quotes,

@@ -11,7 +11,7 @@ const quoted = 3;
 
 /** A report as plain text: the diagnosis, then the history. */
 export function* storyText(report: Report, t: (sentence: Sentence) => string): Generator<string> {
-  const { findings, alarms, verdict, asides, remarks, notes, chapters, moments, quotes } = report;
+  const { findings, alarms, verdict, asides, standing, remarks, notes, chapters, moments, quotes } = report;
   const quotesOf = ({ proof }: Said) => proof.lines.slice(0, quoted).flatMap((id) => quotes.get(id) ?? []);
   const sentences = (said: Said): readonly string[] => [
     t(said.says),
@@ -42,14 +42,17 @@ export function* storyText(report: Report, t: (sentence: Sentence) => string): G
     );
     yield `\n${block('', 2, [...sentences(alarm), ...texts, ...places(alarm)])}`;
   }
+  const list = (title: string, all: readonly Said[]): readonly string[] =>
+    all.length === 0
+      ? []
+      : [heading(shared(title)), ...all.map((said) => block('- ', 2, [...sentences(said), ...places(said)]))];
+  yield* list('standing', standing);
   for (const [i, { at, title }] of chapters.entries()) {
     const told = within(moments, at, (chapters[i + 1]?.at ?? Infinity) - 1).filter(({ said }) => said !== undefined);
     if (told.length > 0) yield heading(title);
     for (const { at: when, said } of told)
       if (said) yield block(`${dateAndTime(when)}  `, 25, [...sentences(said), ...places(said)]);
   }
-  for (const [title, list] of [['remarks', remarks] as const, ['notes', notes] as const]) {
-    if (list.length > 0) yield heading(shared(title));
-    for (const said of list) yield block('- ', 2, [...sentences(said), ...places(said)]);
-  }
+  yield* list('remarks', remarks);
+  yield* list('notes', notes);
 }

@@ -14,14 +14,18 @@ export interface System<F extends Fact = Fact> {
   /** How long a message flies on the stage. The logs show only when it arrived. */
   readonly latencyMs: number;
   readonly rules: readonly LineRule<F>[];
+  /** What a process logs first, some lines before its start. */
+  readonly opening: RegExp;
   readonly alarms: AlarmRules<F>;
+  /** The id of the lesson that explains why a server must keep its disk. */
+  readonly rollbackLesson: string;
   /** The name of a server that only alarms mention. */
   nameOf(id: string): string;
   /** The id of the server that wrote this line, if the line has it. */
   idIn(line: string): string | null;
   /** The reason in the line after one whose rule `hasCause`. */
   causeIn?(line: string): string | null;
-  /** Leaves out the events of a process that is no part of the cluster. They come log by log. */
+  /** Leaves out the events that say nothing about the cluster. They come log by log. */
   relevant?(events: readonly Event<F>[]): readonly Event<F>[];
   /** The ends of the messages that bound the offsets of the clocks. */
   messages(log: Log<F>): readonly Message[];
@@ -35,7 +39,7 @@ export interface System<F extends Fact = Fact> {
   continued(cluster: Cluster): string;
 }
 
-/** What a line says. The reader itself adds the kind `end`, for the last line of a log. */
+/** What a line says. The reader itself adds the kind `end`, for the last line of a log and the last one before a start. */
 export interface Fact {
   readonly kind: string;
   /** How long something took. Repeats that differ only in this are folded, and the largest stays. */

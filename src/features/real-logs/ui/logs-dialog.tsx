@@ -117,7 +117,7 @@ function Diagnosis({ report, scenarios }: { readonly report: Report } & Pick<Reg
         const [Heading, finding] = [i === 0 ? 'h1' : 'h2', findings.find((each) => each === said)] as const;
         const run = scenarios.find(({ id }) => id === finding?.run);
         return (
-          <div key={`${said.kind} ${finding?.id}`} data-kind={said.kind}>
+          <div key={`${said.kind} ${finding?.id} ${said.proof.lines[0]}`} data-kind={said.kind}>
             <Heading>{t(said.says)}</Heading>
             {said.because && <p>{t(said.because)}</p>}
             <Evidence proof={said.proof} quotes={quotes} />
@@ -142,7 +142,7 @@ function Diagnosis({ report, scenarios }: { readonly report: Report } & Pick<Reg
         );
       })}
       {alarms.length > 0 && <Alarms alarms={alarms} quotes={quotes} />}
-      {(['remarks', 'notes'] as const).map(
+      {(['standing', 'remarks', 'notes'] as const).map(
         (part) =>
           report[part].length > 0 && (
             <div key={part}>

@@ -96,6 +96,8 @@ const harmless = anyOf(
   /EndOfStreamException|Unable to read additional data|caught end of stream|CancelledKeyException|Connection request from old client/,
   uponClosing(/Error sending data synchronously/),
   /[Cc]lose of session.*(?:Connection reset|Broken pipe)/,
+  // The history tells a reconfig.
+  /Restarting Leader Election|Clobbering already-set|Suggested leader|changes proposed in reconfig|not the designated leader/,
   // A start.
   /maxCnxns is not configured|Failed to (?:un)?register (?:MBean|with JMX)|contextPath|uncovered (?:http|HTTP) methods/,
   /running +in standalone mode|only one server specified \(ignoring\)|Non-optimi?al configuration|Exiting JVM with code 0/,

@@ -3,6 +3,7 @@ import { linesOf, majorityOf } from '../model/log';
 import { seenByMinority } from '../model/minority';
 import { shared, spanText } from '../model/sentences';
 import type { Lines, Seen } from './lines';
+import { removalsIn } from './reconfigs';
 import type { Leadership } from './reigns';
 import { nameOf, say } from './say';
 import { type Limits, limitsAt } from './sessions';
@@ -22,6 +23,8 @@ export function endingOf(
   );
   const losses = lastLosses(reign, next, voters, limits);
   const hasMajority = voters.filter((id) => log.byServer.has(id)).length >= majorityOf(voters.length);
+  const handover = byReconfig(reign, next, log, hasMajority);
+  if (handover !== null) return handover;
   const isRefused = ({ by, at }: Seen): boolean =>
     log
       .all('cannotOpen', at, at + limits.silenceMs)
@@ -42,6 +45,22 @@ export function endingOf(
     hasVoted: next !== undefined && hasWitness(next),
     isPrompt: isSoonAfter(losses, next, limits),
   });
+}
+
+/** A line names the successor, so it needs no majority of the logs. */
+function byReconfig(reign: Leadership, next: Leadership | undefined, log: Lines, hasMajority: boolean): Ending | null {
+  const lines = log.all('suggests', reign.from, next?.from).filter(({ leader }) => leader !== reign.id);
+  const [first] = lines;
+  if (first === undefined) return null;
+  const removal = removalsIn(log).find(({ id, event }) => id === reign.id && event.at > first.at);
+  return {
+    ...outage,
+    cause: removal ? 'removed' : 'handover',
+    at: Math.max(reign.from + 1, first.at),
+    isOutage: next === undefined ? hasMajority : next.id === first.leader,
+    because: say('ended.reconfig', { name: nameOf(first.leader) }),
+    proof: known(linesOf(lines, removal?.event)),
+  };
 }
 
 /** Whether a log shows its election. A server that comes too late hears from a leader that is already LEADING. */
@@ -114,7 +133,7 @@ function lossOfMajority({ by, at }: Seen, log: Lines, { tickMs, silenceMs }: Lim
   return { at: (timeouts[0]?.at ?? at) - silenceMs, drops: timeouts, isSilence: true };
 }
 
-/** It ended no later than the next election began. */
+/** It ended no later than the next election began. One server that looks for a leader proves no outage. */
 function withoutEvidence(left: Seen | undefined, next: Leadership | undefined, reign: Leadership): Ending {
   // A search that began before this leadership did not end it. The lines in between can be missing.
   const lookings = (next?.sessions ?? []).flatMap(({ events: { looking } }) =>
@@ -125,7 +144,7 @@ function withoutEvidence(left: Seen | undefined, next: Leadership | undefined, r
     ...outage,
     cause: 'unknown',
     at: first?.at ?? next?.from ?? reign.from,
-    isOutage: first !== undefined,
+    isOutage: false,
     because: shared('saw.unknown'),
     proof: { lines: linesOf(first, next?.serves, next?.sessions[0]?.first), inferredBy: shared('rule.ended') },
   };

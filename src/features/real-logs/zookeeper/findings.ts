@@ -13,6 +13,7 @@ import { silencesOf } from './silences';
 import { twinsOf } from './twins';
 
 const lessons = {
+  standalone: 'running-an-ensemble',
   'unresolved-name': 'running-an-ensemble',
   'wrong-address': 'running-an-ensemble',
   'no-route': 'running-an-ensemble',

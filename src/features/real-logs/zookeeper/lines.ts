@@ -4,7 +4,14 @@ import type { LineRule } from '../model/system';
 
 /** What a line of ZooKeeper says. */
 export type Line =
-  | { readonly kind: 'start' }
+  | { readonly kind: 'start'; readonly isStandalone: boolean }
+  | { readonly kind: 'exits' }
+  /** It has no file `currentEpoch`, and creates one. */
+  | { readonly kind: 'noEpoch'; readonly epoch: number }
+  /** It has taken a new list of the members. */
+  | { readonly kind: 'reconfigures' }
+  /** A reconfig names the next leader, without an election. */
+  | { readonly kind: 'suggests'; readonly leader: string }
   | { readonly kind: 'limit'; readonly name: 'tickTime' | 'syncLimit'; readonly value: number }
   | ({ readonly kind: 'listens' } & Address)
   | { readonly kind: 'cannotListen' }
@@ -26,6 +33,8 @@ export type Line =
       readonly socket: string | null;
       readonly ip: string | null;
       readonly isObserver: boolean;
+      /** Whether the configuration of the leader has it. */
+      readonly isMember: boolean;
     }
   | {
       readonly kind: 'compares';
@@ -189,7 +198,28 @@ const inTrace = { repeats: true, isBare: true, isTimeless: true } as const;
 const failure = { repeats: true, hasCause: true, isTimeless: true } as const;
 
 export const rules: readonly Rule[] = [
-  rule('Starting quorum peer', () => ({ kind: 'start' }), { isStart: true }),
+  rule('Starting quorum peer', () => ({ kind: 'start', isStandalone: false }), { isStart: true }),
+  rule('no quorum defined in config', () => ({ kind: 'start', isStandalone: true }), { isStart: true }),
+  rule(
+    'Starting server',
+    (_, line) => (line.includes('ZooKeeperServerMain') ? { kind: 'start', isStandalone: true } : null),
+    {
+      isStart: true,
+      isWeak: true,
+    },
+  ),
+  ...['exiting abnormally', 'Exiting JVM with code'].map((words) =>
+    rule(words, () => ({ kind: 'exits' }), { isWeak: true }),
+  ),
+  rule(
+    'currentEpoch not found!',
+    after(/default of (\d+)\./, ([epoch]) => ({ kind: 'noEpoch', epoch: Number(epoch) })),
+  ),
+  rule('Restarting Leader Election', () => ({ kind: 'reconfigures' })),
+  rule(
+    'Suggested leader:',
+    after(/^ (\d+)/, ([leader = '']) => ({ kind: 'suggests', leader })),
+  ),
   rule('tickTime set to', limit('tickTime')),
   rule('Created server with tickTime', limit('tickTime'), { repeats: true, isWeak: true }),
   rule('syncLimit set to', limit('syncLimit')),
@@ -262,12 +292,13 @@ export const rules: readonly Rule[] = [
   rule('Have quorum of supporters', readQuorum, isTurn),
   rule(
     'Follower sid:',
-    after(/^ (\d+) : info(.*)/, ([peer = '', info = ''], line) => ({
+    after(/^ (\d+) (?:: info(.*)|not in the current config)/, ([peer = '', info], line) => ({
       kind: 'joins',
       peer,
       socket: socketIn(line),
-      ip: /^[ :]*(\d+(?:\.\d+){3}):/.exec(info)?.[1] ?? null,
-      isObserver: info.includes(':observer'),
+      ip: /^[ :]*(\d+(?:\.\d+){3}):/.exec(info ?? '')?.[1] ?? null,
+      isObserver: info?.includes(':observer') ?? false,
+      isMember: info !== undefined,
     })),
   ),
   rule('Synchronizing with Follower sid:', readComparison),
@@ -357,6 +388,7 @@ const causes = [
   ['closed', /EOFException|Connection reset|Broken pipe/],
   ['refused', /Connection refused/],
   ['bug', /NullPointerException/],
+  ['reconfig', /changes proposed in reconfig/],
   ['other', /java[\w.]*(?:Exception|Error)/],
 ] as const;
 

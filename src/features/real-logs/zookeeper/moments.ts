@@ -3,12 +3,14 @@ import type { Token } from '../../../engine/contract/story';
 import { becomes, type Disk, known, type Moment, type Said, type Server, tokenOf } from '../model/account';
 import { linesOf, reignAt } from '../model/log';
 import { shared } from '../model/sentences';
+import { mixed } from '../model/system';
 import type { Election } from './election';
 import type { Lines, Seen } from './lines';
+import { reconfigMs } from './reconfigs';
 import type { ZooKeeperReign } from './reigns';
 import { nameOf, say, zxidText } from './say';
 import type { Session } from './sessions';
-import { silencesOf } from './silences';
+import { droppedLearners, silencesOf } from './silences';
 import type { ZooKeeperSync } from './syncs';
 
 interface Conclusions {
@@ -26,11 +28,17 @@ export function momentsOf(log: Lines, { servers, sessions, reigns, syncs }: Conc
     return reign !== undefined && (reign.ending?.at ?? Infinity) > at;
   };
   return [
-    ...sessions.flatMap((session) => ofSession(session, reignOf.get(session), reigns[0]?.from ?? -Infinity)),
+    ...sessions.flatMap((session) => ofSession(session, reignOf.get(session))),
     ...log.all('vote').flatMap((vote) => (observers.includes(vote.by) ? [] : ofVote(vote, log, isLed))),
     ...reigns.flatMap(({ id, election }) => (election ? [{ at: election.at, id, said: victory(id, election) }] : [])),
     ...syncs.flatMap((sync) => ofSync(sync, log)),
     ...log.all('broken').flatMap((event) => ofBroken(event, log, reigns, servers)),
+    ...droppedLearners(log).map(({ peer, goodbye }) => ({
+      at: goodbye.at,
+      id: peer,
+      change: becomes('unreached'),
+      lines: linesOf(goodbye),
+    })),
     ...silencesOf(log).flatMap(({ peer, timeout, goodbye, limits, isBlamed }): Moment[] => {
       const values = { name: nameOf(goodbye.by), peer: nameOf(peer) };
       const said = told('timesOut', values, [timeout, goodbye]);
@@ -38,7 +46,7 @@ export function momentsOf(log: Lines, { servers, sessions, reigns, syncs }: Conc
       const silent = { ...becomes('silent', era), isInferred: true };
       return [
         isBlamed
-          ? { at: timeout.at - limits.silenceMs, id: peer, change: silent }
+          ? { at: timeout.at - limits.silenceMs, id: peer, change: silent, lines: said.proof.lines }
           : { at: timeout.at, id: goodbye.by, said },
       ];
     }),
@@ -52,21 +60,17 @@ const told = (kind: string, values: Said['says']['values'], events: readonly See
   proof: known(linesOf(events)),
 });
 
-/** Before the first leader, starts need no sentence. */
-function ofSession(
-  { by: id, events, next }: Session,
-  reign: ZooKeeperReign | undefined,
-  firstLeader: number,
-): readonly Moment[] {
-  const { start, looking, elected, gets, serves, upToDate, lostLeader, givesUp } = events;
+function ofSession({ by: id, events, next }: Session, reign: ZooKeeperReign | undefined): readonly Moment[] {
+  const { start, exits, looking, elected, gets, serves, upToDate, lostLeader, givesUp } = events;
   const name = nameOf(id);
   const moments: Moment[] = [];
   const add = (event: Seen | undefined, change: NonNullable<Moment['change']>, said: Said | false = false): void => {
-    if (event !== undefined) moments.push({ at: event.at, id, change, ...(said && { said }) });
+    if (event !== undefined) moments.push({ at: event.at, id, change, lines: linesOf(event), ...(said && { said }) });
   };
   const isTold = (event: Seen): boolean => reign?.ending?.proof.lines.includes(event.quotes[0]?.id ?? -1) === true;
   const leader = reign ? nameOf(reign.id) : null;
-  if (start) add(start, becomes('starting'), start.at > firstLeader && told('starts', { name }, [start]));
+  if (start?.isStandalone) add(start, becomes('standalone'), told('standalone', { name }, [start]));
+  else if (start) add(start, becomes('starting'), told('starts', { name }, [start]));
   if (looking) {
     const position = looking.zxid && zxidText(looking.zxid);
     add(
@@ -75,7 +79,7 @@ function ofSession(
       told(position ? 'looks' : 'observerLooks', { name, position }, [looking]),
     );
   }
-  const isInVain = elected?.leads === true && serves === undefined && next !== null;
+  const isInVain = elected?.leads === true && serves === undefined && next !== null && id !== mixed;
   if (elected)
     add(
       elected,
@@ -85,10 +89,12 @@ function ofSession(
   const ready = upToDate ?? (gets && reign && events.vote?.isOld ? gets : undefined);
   add(ready, becomes('follows', reign?.epoch ?? null, leader));
   if (lostLeader) {
-    const cause = ['closed', 'silent', 'bug'].find((each) => each === lostLeader.cause) ?? 'other';
+    const cause = ['closed', 'silent', 'bug', 'reconfig'].find((each) => each === lostLeader.cause) ?? 'other';
     add(lostLeader, becomes('looking'), !isTold(lostLeader) && told(`loses.${cause}`, { name }, [lostLeader]));
   }
-  if (givesUp) add(givesUp, becomes('looking'), told('givesUp', { name }, [givesUp]));
+  // After a reconfig, its followers have left it for its successor.
+  if (givesUp) add(givesUp, becomes('looking'), !events.suggests && told('givesUp', { name }, [givesUp]));
+  if (exits) add(exits, becomes('stopped'), told('exits', { name }, [exits]));
   return moments;
 }
 
@@ -99,7 +105,7 @@ function ofVote(vote: Seen<'vote'>, log: Lines, isLed: (at: number) => boolean):
   const isCurrent = state === 'LOOKING' && isCounted && (isOwn || (!log.byServer.has(id) && !isLed(at)));
   const change = { ...becomes('looking', null, nameOf(leader)), ...(leader === id && { position: zxidText(zxid) }) };
   return [
-    ...(isCurrent ? [{ at, id, change }] : []),
+    ...(isCurrent ? [{ at, id, change, lines: linesOf(vote) }] : []),
     ...(isOwn ? [] : [{ at, id, sent: { to: by, token: ballotOf(vote) } }]),
   ];
 }
@@ -131,9 +137,11 @@ function victory(id: string, { winner, rival, decides }: Election): Said {
   };
 }
 
-function ofSync({ id, epoch, mode, at, lines, leader, zxid, isForced }: ZooKeeperSync, log: Lines): readonly Moment[] {
+function ofSync(sync: ZooKeeperSync, log: Lines): readonly Moment[] {
+  const { id, epoch, mode, at, lines, leader, zxid, isForced } = sync;
   const position = zxidText(zxid);
-  const values = { name: nameOf(id), position };
+  const [had = '', kept = ''] = [sync.had, sync.kept].map((each) => (each ? zxidText(each) : 'unknown'));
+  const values = { name: nameOf(id), position, had, kept };
   const because = say(`story.${mode}.${isForced ? 'forced' : 'because'}`, values);
   const said = { kind: mode, says: say(`story.${mode}`, values), because, proof: known(lines) };
   const form = ({ DIFF: 'notice', TRUNC: 'truncate', SNAP: 'snapshot' } as const)[mode];
@@ -157,6 +165,8 @@ function ofBroken(
   const isFirst =
     log.all('broken', at - 1000, at).find((each) => each.peer === peer && each.cause === 'closed') === event;
   const isVoting = log.all('vote', at - 2000, at + 2000).some(({ sender }) => sender === peer);
+  // A reconfig closes all election connections, and opens them again.
+  if (log.all('reconfigures', at - reconfigMs, at + reconfigMs).length > 0) return [];
   const next = log.of(peer, at, at + 3_600_000).find(({ kind }) => kind !== 'end');
   if (!isFirst || isVoting || reign === undefined || (next !== undefined && next.kind !== 'start')) return [];
   const said = {

@@ -4,6 +4,7 @@ import { isNamed } from '../model/system';
 import { type Election, electionOf } from './election';
 import { endingOf } from './ending';
 import { idIn, type Lines, type Seen } from './lines';
+import { membersAt } from './reconfigs';
 import { say } from './say';
 import { type Session, winnerOf } from './sessions';
 
@@ -23,6 +24,8 @@ export interface ZooKeeperReign extends Reign, Leadership {
 
 /** The longest usual time between an election and its first sync: `initLimit` ticks. */
 const joinMs = 20_000;
+/** A learner of 3.4 logs only the start of its sync, which is about this long before the leader serves. */
+const servesMs = 2000;
 
 /** `LEADING` is no leadership, because two servers can log it at once. Only a quorum of supporters makes one. */
 export function reignsOf(
@@ -44,10 +47,10 @@ export function reignsOf(
     reignAt(found, at)?.sessions.push(session);
   }
   const observers = servers.flatMap(({ id, isObserver }) => (isObserver ? id : []));
-  const voters = servers.flatMap(({ id, isObserver }) => (isObserver ? [] : id));
   const elections = found.map((each) => electionOf(each, log, observers));
   return found.map((each, i) => {
     const { id, serves, sessions: own } = each;
+    const voters = membersAt(servers, log, each.from).flatMap(({ id, isObserver }) => (isObserver ? [] : id));
     const [election = null, next] = [elections[i], found[i + 1]];
     const witnesses = own.flatMap(({ events, votes }) => [
       events.upToDate,
@@ -90,22 +93,41 @@ const hasWon = ({ by, events: { elected } }: Session, serves: Seen, log: Lines):
 
 /** Adds a learner to its leadership, which is a new one if the leader has no log. Returns whether its votes say which. */
 function place(session: Session, found: Leadership[], log: Lines): boolean {
-  const id = winnerOf(session.votes);
-  if (id === null || id === session.by) return false;
-  const [epoch, at] = [epochOf(session, id), readyAt(session)];
+  const { by, previous, events } = session;
+  const suggested = events.looking || events.start ? undefined : previous?.events.suggests?.leader;
+  const id = suggested ?? winnerOf(session.votes);
+  if (id === null || id === by) return false;
+  const former =
+    suggested === undefined ? undefined : found.findLast(({ sessions }) => sessions.some((each) => each === previous));
+  const [epoch, at] = [Math.max(epochOf(session, id), former ? former.epoch + 1 : 0), readyAt(session)];
+  // After lost disks, an epoch can be led twice. A server never elects a leader that it has already followed in that epoch.
+  const isPast = ({ sessions }: Leadership): boolean =>
+    sessions.some((each) => each.by === by && each.events.upToDate) && hasSeenElection(session, id, log);
   const own = found.filter((each) => each.id === id);
+  const equal = own.filter((each) => each.epoch === epoch);
+  const latest = equal.findLast((each) => each.from <= at + (each.serves ? servesMs : 0)) ?? equal[0];
   // Each election that fails after its discovery uses up an epoch, which the votes do not show.
   const same =
-    own.find((each) => each.epoch === epoch) ??
-    own.find((each) => each.epoch > epoch && each.from <= at + joinMs && each.serves);
+    (latest && isPast(latest) ? equal.find((each) => each.from > latest.from && each.from <= at + joinMs) : latest) ??
+    own.find((each) => each.epoch > epoch && each.from <= at + joinMs && each.serves && !isPast(each));
   if (same !== undefined) same.sessions.push(session);
-  else if (hasServed(session, log) && found.every((each) => each.epoch !== epoch))
+  else if (hasServed(session, log) && found.every((each) => each.epoch !== epoch || isPast(each)))
     found.push({ id, epoch, from: at, serves: null, sessions: [session] });
   return true;
 }
 
+/** Whether a learner took part in the election of its leader. One that comes later hears from a leader that is LEADING. */
+export function hasSeenElection({ by, first, votes, events }: Session, leader: string, log: Lines): boolean {
+  const isAnswer = (vote: Seen<'vote'>): boolean =>
+    vote.by === by && vote.sender === leader && vote.state === 'LEADING';
+  return (
+    votes.some(({ sender }) => sender === leader) &&
+    !log.all('vote', first.at, (events.gets?.at ?? first.at) + 1000).some(isAnswer)
+  );
+}
+
 /** A learner never logs the epoch that it joins. Each of these is a lower bound, and one of them is almost always exact. */
-function epochOf({ by, votes, events: { gets, inEpoch, lostLeader }, next }: Session, leader: string): number {
+export function epochOf({ by, votes, events: { gets, inEpoch, lostLeader }, next }: Session, leader: string): number {
   const ofVotes = votes
     .filter((vote) => vote.leader === leader)
     .map(({ state, epoch, zxid }) => (state === 'LOOKING' ? epoch + 1 : Math.max(epoch, zxid[0] + 1)));

@@ -2,6 +2,7 @@ import { groupBy } from '../../../engine/kernel/group-by';
 import type { Search, Server } from '../model/account';
 import { type Attempt, searchesIn } from '../model/gaps';
 import { distinct } from '../model/log';
+import { mixed } from '../model/system';
 import type { Lines, Seen } from './lines';
 import { nameOf } from './say';
 import { twinsOf } from './twins';
@@ -14,6 +15,7 @@ export interface Session {
   readonly events: { [K in Seen['kind']]?: Seen<K> };
   /** The votes that it has counted. */
   readonly votes: Seen<'vote'>[];
+  readonly previous: Session | null;
   next: Session | null;
 }
 
@@ -27,7 +29,9 @@ export function sessionsOf(log: Lines): readonly Session[] {
         const { by } = event;
         const before = sessions.at(-1);
         const session =
-          before && !begins(event, before) ? before : { by, first: event, events: {}, votes: [], next: null };
+          before && !begins(event, before)
+            ? before
+            : { by, first: event, events: {}, votes: [], previous: before ?? null, next: null };
         if (session !== before) sessions.push(session);
         if (session !== before && before) before.next = session;
         if (!(event.kind in session.events)) Object.assign(session.events, { [event.kind]: event });
@@ -84,7 +88,9 @@ const delayMs = 25_000;
 
 /** The times in which a server had no leader and heard of none. An election ends one, unless a line shows that it was in vain. */
 export function searchesOf(log: Lines): readonly Search[] {
-  return [...log.byServer.values()].flatMap((events) => {
+  return [...log.byServer].flatMap(([id, events]) => {
+    // The attempts of several servers do not add up to one search.
+    if (id === mixed) return [];
     const searches: Attempt[][] = [[]];
     let [isLooking, isElected, hasBegun, waitMs] = [false, false, false, longestWaitMs];
     for (const event of events) {

@@ -27,6 +27,22 @@ export function silencesOf(log: Lines): readonly Silence[] {
   });
 }
 
+/** The learners whose connection a leader has closed, whatever the reason. One that is back on a new socket keeps its place. */
+export function droppedLearners(log: Lines): readonly { readonly peer: string; readonly goodbye: Seen }[] {
+  const latest = new Map<string, Seen<'joins'>>();
+  const sockets = new Map<string, Seen<'joins'>>();
+  return log.events.flatMap((event) => {
+    if (event.kind === 'joins') {
+      latest.set(event.peer, event);
+      if (event.socket !== null) sockets.set(`${event.by} ${event.socket}`, event);
+    }
+    if (event.kind !== 'goodbye') return [];
+    const joined = sockets.get(`${event.by} ${event.socket}`);
+    const peer = event.peer ?? joined?.peer;
+    return peer === undefined || (joined && joined !== latest.get(peer)) ? [] : { peer, goodbye: event };
+  });
+}
+
 /** Most versions name only the socket of the learner. Its thread had the same name when it joined. */
 function peerOf({ by, at, peer, socket }: Seen<'goodbye'>, log: Lines, { silenceMs }: Limits): string | null {
   const joined = log

@@ -11,6 +11,9 @@ export interface ZooKeeperSync extends Sync {
   readonly leader: string | null;
   /** Where the log of the learner ends afterwards. */
   readonly zxid: Position;
+  /** Where it ended before, and up to where a TRUNC keeps it. Null if no line shows that. */
+  readonly had: Position | null;
+  readonly kept: Position | null;
   /** It is a SNAP because the leader could not send TRUNC. */
   readonly isForced: boolean;
 }
@@ -47,9 +50,10 @@ export function syncsOf(
     const epoch = other?.epoch ?? reign?.epoch ?? events.inEpoch?.epoch;
     const lines = [...linesOf(events.gets), ...(other?.lines ?? [])];
     const leader = other?.leader ?? reign?.id ?? null;
+    const had = events.looking?.zxid ?? other?.had ?? null;
     return epoch === undefined
       ? []
-      : [{ id, epoch, mode, at, lines, leader, zxid, isForced: other?.isForced ?? false }];
+      : [{ id, epoch, mode, at, lines, leader, zxid, had, kept: zxid, isForced: other?.isForced ?? false }];
   });
   return [...received, ...unmatched].sort((a, b) => a.at - b.at);
 }
@@ -83,6 +87,8 @@ function sentAfter(compares: Seen<'compares'>, log: Lines, reign: ZooKeeperReign
       lines,
       leader,
       zxid: own,
+      had: theirs,
+      kept: isAhead ? own : null,
       isForced: refusal !== undefined,
     },
   ];

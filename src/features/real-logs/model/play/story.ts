@@ -79,7 +79,7 @@ function placeOf(
   const called = role === 'follows' && (isObserver || isLearner) ? say('nonVoter') : shared(`role.${role}`);
   const kept = position === null ? [] : [say('position', { position })];
   const common = { ...plainPlace, group: isObserver ? 'observers' : '', called, kept };
-  if (role === 'unknown' || role === 'closed' || role === 'removed')
+  if (['unknown', 'closed', 'unreached', 'stopped', 'standalone', 'removed'].includes(role))
     return { ...common, life: 'unknown', onLane: called };
   const stance = stanceOf(role, other);
   // The page shows a crown only for a leader that a line proves.

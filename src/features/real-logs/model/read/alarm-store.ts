@@ -69,6 +69,7 @@ export function addAlarm(store: AlarmStore, { writer, alarm, by, at, hasStamp, q
   const earlier = writer.series.get(key);
   if (earlier !== undefined) {
     if (address !== undefined) addAddress(earlier, address, quote);
+    earlier.lastLine = quote.line;
     return repeat(earlier, at);
   }
   if (store.sizes[level] >= logLimits.series || writer.sizes[level] >= logLimits.seriesOfSource) {
@@ -88,6 +89,7 @@ export function addAlarm(store: AlarmStore, { writer, alarm, by, at, hasStamp, q
     until: at,
     hasStamp,
     count: 1,
+    lastLine: quote.line,
     isPersistent: false,
     addresses: address === undefined ? [] : [copyOf(address)],
     quotes: causeQuote ? [quote, causeQuote] : [quote],

@@ -140,6 +140,7 @@ function takeMessages(reading: Reading, text: string, found: readonly Found[]): 
     const source = isBare || stamps.length === 0 ? knownSource(reading, text) : sourceIn(text, stamps);
     const stream = streamOf(reading, source, system);
     flush(reading, source);
+    if (rule.isStart) endProcess(reading, source, system, stream);
     const stamp = isBare && stream.lastAt !== null ? undefined : admit(stream, ownStamp(near, index, stream.lastAt));
     const id = system.idIn(own) ?? (isBare && reading.line - stream.lastLine < 5 ? stream.lastId : null);
     const cause = rule.hasCause ? (system.causeIn?.(rest) ?? null) : null;
@@ -251,26 +252,61 @@ function endFile(reading: Reading): void {
   for (const source of [...reading.waiting.keys()]) flush(reading, source);
   const ended = new Set<string>();
   for (let line = reading.line; line > Math.max(0, reading.line - recentLines); line--) {
-    const text = reading.recent[line % recentLines]?.slice(0, 300) ?? '';
-    const stamps = stampsIn(text);
-    const [source, stamp] = [sourceIn(text, stamps), ownStamp(stamps.slice(0, 2), text.length)];
-    if (stamp === undefined || !isRecord(text) || ended.has(source)) continue;
-    ended.add(source);
-    const { isCoarse } = stamp;
-    for (const [system, { entries, lastAt, hasDate }] of reading.sources.get(source) ?? []) {
-      const [id, at] = [system.idIn(text), timeAfter(lastAt, stamp)];
-      if (hasDate === stamp.hasDate && at > (lastAt ?? Infinity))
-        entries.push({
-          rule: lastLine,
-          fact: { kind: 'end' },
-          id,
-          at,
-          until: at,
-          count: 1,
-          isCoarse,
-          cause: null,
-          quotes: [],
-        });
-    }
+    const record = recordAt(reading, line);
+    if (record === null || ended.has(record.source)) continue;
+    ended.add(record.source);
+    for (const [system, stream] of reading.sources.get(record.source) ?? []) addEnd(reading, record, system, stream);
   }
+}
+
+/** So does the line before the opening of the next process. */
+function endProcess(reading: Reading, source: string, system: System, stream: Stream): void {
+  const oldest = Math.max(stream.startLine, reading.line - recentLines);
+  stream.startLine = reading.line;
+  const ownAt = (line: number): StampedLine | null => {
+    const record = recordAt(reading, line);
+    return record?.source === source ? record : null;
+  };
+  let line = oldest + 1;
+  while (line < reading.line && !(system.opening.test(reading.recent[line % recentLines] ?? '') && ownAt(line))) line++;
+  if (line === reading.line) return;
+  while (--line > oldest) {
+    const record = ownAt(line);
+    if (record !== null) return addEnd(reading, record, system, stream);
+  }
+}
+
+interface StampedLine {
+  readonly line: number;
+  readonly text: string;
+  readonly source: string;
+  readonly stamp: Stamp;
+}
+
+function recordAt({ recent }: Reading, line: number): StampedLine | null {
+  const text = recent[line % recentLines]?.slice(0, 300) ?? '';
+  if (!isRecord(text)) return null;
+  const stamps = stampsIn(text);
+  const stamp = ownStamp(stamps.slice(0, 2), text.length);
+  return stamp === undefined ? null : { line, text, source: sourceIn(text, stamps), stamp };
+}
+
+function addEnd(reading: Reading, { line, text, stamp }: StampedLine, system: System, stream: Stream): void {
+  const position = stream.entries.findLastIndex(({ quotes }) => (quotes[0]?.line ?? 0) <= line);
+  const before = stream.entries[position];
+  const at = timeAfter(before?.until ?? null, stamp);
+  if (stream.hasDate !== stamp.hasDate || at <= (before?.at ?? Infinity)) return;
+  const quote = { ...quoteOf(reading, copyOf(text.trimEnd())), line };
+  stream.entries.splice(position + 1, 0, {
+    rule: lastLine,
+    fact: { kind: 'end' },
+    id: system.idIn(text),
+    at,
+    until: at,
+    count: 1,
+    isCoarse: stamp.isCoarse,
+    cause: null,
+    quotes: [quote],
+  });
+  reading.collection.counts.entries++;
 }

@@ -2,6 +2,7 @@ import type { Series } from '../alarm-rules';
 import { distinct } from '../log';
 import type { System } from '../system';
 import type { Collection } from './collector';
+import { ownerFinder } from './owners';
 import type { Entry } from './stream';
 
 /** All that the files have yielded about one product. */
@@ -32,9 +33,11 @@ export function harvestOf(collection: Collection, system: System): Harvest {
       const entries = (own.length === 0 && writer.source === '' ? inFile : own).flatMap(({ stream }) => stream.entries);
       const series = [...writer.series.values()];
       const ids = distinct([...entries.map(({ id }) => id), ...series.map(({ by }) => by)]).filter((id) => id !== null);
-      const owner = ids.length === 1 ? (ids[0] ?? null) : null;
+      const ownerOf = ids.length > 1 && own.length === 1 ? ownerFinder(entries) : null;
+      const writerOf = ({ quotes, lastLine }: Series): string | null =>
+        ids.length === 1 ? (ids[0] ?? null) : (ownerOf?.(quotes[0]?.line ?? 0, lastLine) ?? null);
       return writer.isServer || entries.some(isTelling)
-        ? [{ ...writer, series: series.map((each) => ({ ...each, by: each.by ?? owner })) }]
+        ? [{ ...writer, series: series.map((each) => ({ ...each, by: each.by ?? writerOf(each) })) }]
         : [];
     });
   const entries = streams.map(({ stream }) => stream.entries);

@@ -8,22 +8,46 @@ const jumpMs = 2000;
 /** Decides whose each entry is. Only lines have a say, because the name of a file or a pod can be wrong. */
 export function eventsOf(streams: readonly (readonly Entry[])[]): readonly Event[] {
   const earliest = streams.flat().reduce((first, { at }) => Math.min(first, at ?? first), Infinity);
-  const seen = new Set<string>();
+  const seen = new Map<string, number>();
   const events: Event[] = [];
+  // For each part, the earliest one with which it shares lines.
+  const originals: number[] = [];
   for (const [part, entries] of streams.flatMap(partsOf).entries()) {
     const owners = ownersOf(entries, `${mixed}${part}`);
     const start = entries.find(({ at }) => at !== null)?.at ?? (earliest === Infinity ? 0 : earliest);
+    const copied: number[] = [];
     for (const [i, entry] of entries.entries()) {
       const { fact, rule, at, until, count, isCoarse, cause, quotes } = entry;
       const by = owners[i] ?? mixed;
       // The same log can be in two files.
       const key = `${by} ${at} ${keyOf(entry)}`;
-      if (seen.has(key) || (at === null && !rule.isTimeless)) continue;
-      seen.add(key);
+      // A stamp with whole seconds takes its fraction from the line before it, which the other file can lack.
+      const second = isCoarse && at !== null ? `${by} ${Math.floor(at / 1000)}s ${keyOf(entry)}` : key;
+      const original = seen.get(key) ?? (seen.get(second) === part ? undefined : seen.get(second));
+      if (original !== undefined && original !== part && by !== mixed) copied.push(original);
+      if (original !== undefined || (at === null && !rule.isTimeless)) continue;
+      seen.set(key, part).set(second, part);
       events.push({ by, part, at: at ?? start, until: until ?? start, count, isCoarse, cause, quotes, ...fact });
     }
+    originals.push(originals[copied[sharedLines - 1] ?? part] ?? part);
   }
-  return events;
+  return events.map((event) =>
+    originals[event.part] === event.part ? event : { ...event, part: originals[event.part] ?? 0 },
+  );
+}
+
+/** Two files with this many equal events are overlapping pieces of one log. */
+const sharedLines = 3;
+
+/** Finds the server that wrote a stretch of a stream, if the entries in it and around it are all its own. */
+export function ownerFinder(entries: readonly Entry[]): (first: number, last: number) => string | null {
+  const owners = partsOf(entries).flatMap((part) => ownersOf(part, mixed));
+  const lines = entries.map(({ quotes }) => quotes[0]?.line ?? 0);
+  return (first, last) => {
+    const [from, to] = [lines.findLastIndex((line) => line <= first), lines.findIndex((line) => line >= last)];
+    const [owner = mixed, ...others] = from < 0 ? [] : distinct(owners.slice(from, to < 0 ? undefined : to + 1));
+    return owner === mixed || others.length > 0 ? null : owner;
+  };
 }
 
 function partsOf(entries: readonly Entry[]): readonly (readonly Entry[])[] {
@@ -41,15 +65,33 @@ const idsIn = (entries: readonly Entry[]): readonly string[] =>
 
 /** A line without an id has that of the other lines of its process. If the lines of several servers are mixed, it has none. */
 function ownersOf(entries: readonly Entry[], nameless: string): readonly string[] {
-  // A start with a wrong id fails at once, and does not make it another server's log.
-  const isAtWork = ({ rule }: Entry): boolean => rule.repeats === true || rule.isTurn === true;
-  const working = idsIn(entries.filter((entry) => isAtWork(entry) && !entry.rule.isWeak));
-  if (working.length > 1) return entries.map(({ id }) => id ?? mixed);
+  const working = workingIn(entries);
+  if (working.length > 1) return successiveOwners(entries) ?? entries.map(({ id }) => id ?? mixed);
   let current = working[0] ?? firstOwner(entries) ?? nameless;
   return entries.map(({ id, rule }) => {
     current = id ?? (rule.isStart ? working[0] : undefined) ?? current;
     return current;
   });
+}
+
+/** A start with a wrong id fails at once, and does not make it another server's log. */
+const workingIn = (entries: readonly Entry[]): readonly string[] =>
+  idsIn(entries.filter(({ rule }) => (rule.repeats === true || rule.isTurn === true) && !rule.isWeak));
+
+/** A server can get another id at a start. Null unless each process has one id, and no id comes back. */
+function successiveOwners(entries: readonly Entry[]): readonly string[] | null {
+  const runs: Entry[][] = [];
+  let isOpening = false;
+  for (const [i, entry] of entries.entries()) {
+    const isFirst = entries[i - 1]?.fact.kind === 'end';
+    if (i === 0 || isFirst || (entry.rule.isStart && !isOpening)) runs.push([]);
+    isOpening = !entry.rule.isStart && (isOpening || isFirst);
+    runs.at(-1)?.push(entry);
+  }
+  const ids = runs.map(idsIn);
+  const changes = ids.flat().filter((id, i, all) => id !== all[i - 1]);
+  if (ids.some(({ length }) => length > 1) || distinct(changes).length < changes.length) return null;
+  return runs.flatMap((run, i) => run.map(() => ids[i]?.[0] ?? mixed));
 }
 
 /** The id in the lines before the first restart. */

@@ -24,6 +24,8 @@ export interface Stream {
   lastAt: number | null;
   lastId: string | null;
   lastLine: number;
+  /** The line of its latest start. */
+  startLine: number;
   /** Whether its stamps have a date. Null before the first. */
   hasDate: boolean | null;
 }
@@ -35,6 +37,7 @@ export const newStream = (): Stream => ({
   lastAt: null,
   lastId: null,
   lastLine: 0,
+  startLine: 0,
   hasDate: null,
 });
 

@@ -1,0 +1,210 @@
+import { describe, expect, it } from 'vitest';
+import { eachLine } from '../../src/features/real-logs/model/read/lines';
+import { eachLog, excerptsIn, findingsIn, jsonOn, reportOn, storyOf, storyOn, textsOf } from './incidents';
+
+const clock = (second) => `2026-01-01 10:00:${String(second).padStart(2, '0')}`;
+const etcd = (second, message, level = 'I') => `${clock(second)}.000000 ${level} | etcdserver: ${message}\n`;
+const zk = (second, id, message) => `${clock(second)},000 [myid:${id}] - INFO [main:QuorumPeer@1] - ${message}\n`;
+const follows = (second, id, term = 2) => etcd(second, `raft.node: ${id} elected leader a1 at term ${term}`);
+const restarts = (second, id) => etcd(second, `restarting member ${id} in cluster c1 at commit index 9`);
+const headOf = async (texts) => (await storyOn(texts)).split('\n## ')[0];
+const standingIn = async (texts) =>
+  (await reportOn(texts)).standing.map(({ kind, says }) => `${says.values.name} ${kind}`);
+
+const recordings = [
+  ...['one-empty-one-behind', 'all-empty', 'standalone-member', 'leader-removed', 'no-snapshot'].map(
+    (name) => `zk-${name}`,
+  ),
+  ...['restored', 'restored-new-token', 'power-cut', 'shut-down', 'quota-full'].map((name) => `etcd-${name}`),
+];
+
+describe.each(recordings)('the report on %s', (name) => {
+  it('has every start and logged stop, and a text for each sentence', async () => {
+    const texts = excerptsIn(name);
+    const count = (text, pattern) => text.match(pattern)?.length ?? 0;
+    const logged = count(
+      Object.values(texts).join(''),
+      /Starting quorum|standalone mode|starting (?:local )?member|shutting down|exiting abn/g,
+    );
+    const story = await storyOn(texts);
+    expect(count(story, /^\d\S+ \S+ +\w+ (?:starts|starts as a standalone server|shuts down|exits)\.$/gm)).toBe(logged);
+    expect(story + (await storyOn(texts, 'zh-CN'))).not.toMatch(/-logs\.[a-z]|\{\w+[,}]|nameless|undefined|NaN/);
+  });
+});
+
+describe('a report without a diagnosis', () => {
+  const calm = { a: follows(1, 'a1'), b: follows(1, 'b2'), c: follows(2, 'c3') };
+
+  it('gives no all-clear, and says who leads as of which line', async () => {
+    const story = await storyOn(calm);
+    expect(story).toMatch(
+      /^Ensemble has found no fault that it knows\.\n {2}a1 leads, as of the line at 2026-01-01 10:00:01\./,
+    );
+    expect(story).toContain('- c3 follows a1, as of the line at 2026-01-01 10:00:02.\n  [c:1]');
+  });
+
+  it.each([
+    ['a lost contact', { a: calm.a + etcd(9, 'peer c3 became inactive') }, 'c3 unreached'],
+    [
+      'a contact again',
+      { a: calm.a + etcd(9, 'peer c3 became inactive') + etcd(12, 'peer c3 became active') },
+      'c3 follows',
+    ],
+    ['a start', { c: calm.c + restarts(9, 'c3') }, 'c3 starting'],
+    [
+      'a stop',
+      { c: calm.c + etcd(9, 'received terminated signal, shutting down...') + follows(10, 'c3') },
+      'c3 stopped',
+    ],
+    ['a later term', { a: calm.a + follows(9, 'a1', 3), b: calm.b + follows(9, 'b2', 3) }, 'c3 followed'],
+  ])('tells the newest line about a follower after %s', async (_, later, expected) => {
+    expect(await standingIn({ ...calm, ...later })).toContain(expected);
+  });
+});
+
+describe('dropped entries', () => {
+  it('are named, and never called uncommitted', async () => {
+    const story = await storyOn(excerptsIn('zk-one-empty-one-behind'));
+    expect(story).toMatch(/S2 drops entries.*\n.*those after 0x100000004, up to 0x10000000b/);
+    expect(story).not.toContain('committed');
+  });
+
+  it('are named after a conflict in Raft, which is no history that goes back', async () => {
+    const log = follows(1, 'b2') + etcd(5, 'found conflict at index 12 [existing term: 2, conflicting term: 3]');
+    expect(await storyOf(log)).toMatch(/^Ensemble has found no fault.*b2 drops its entries from index 12 on\./s);
+  });
+});
+
+describe('an outage', () => {
+  it.each([
+    ['etcd-power-cut', '1.4 s', 'fcee at 2027-01-05 09:51:08'],
+    ['zk-one-empty-one-behind', '5.9 s', 'S2 at 2027-01-05 09:49:40'],
+  ])('whose beginning is not logged in %s has its proved part and the last sign of life', async (name, time, sign) => {
+    expect(await headOf(excerptsIn(name))).toMatch(
+      new RegExp(`one outage of at least ${time}\\.\n.*a line of ${sign}`),
+    );
+  });
+
+  it('begins when a majority starts, also if the logs end before the election', async () => {
+    const [b, c] = ['b2', 'c3'].map((id) => follows(1, id) + restarts(30, id));
+    expect((await jsonOn({ a: follows(1, 'a1'), b, c })).outages).toMatchObject([
+      { from: '2026-01-01T10:00:30.000Z', to: null },
+    ]);
+    expect((await jsonOn({ a: follows(1, 'a1'), b, c: follows(1, 'c3') })).outages).toEqual([]);
+  });
+
+  it('is not proved by one server that looks for a leader', async () => {
+    const serves = (second, id, epoch) =>
+      zk(
+        second,
+        id,
+        `Have quorum of supporters, sids: [[2, 3]]; starting up and setting last processed zxid: 0x${epoch}00000000`,
+      );
+    const b = zk(5, 2, 'New election. My id = 2, proposed zxid=0x100000001') + serves(40, 2, 2);
+    expect(await jsonOn({ a: zk(0, 1, 'Starting quorum peer'), b, c: serves(1, 3, 1) })).toMatchObject({ outages: [] });
+  });
+
+  it('after a shutdown is no lost leader', async () => {
+    const head = await headOf(excerptsIn('etcd-shut-down'));
+    expect(head).toMatch(/^c72a, 9777, c3a3 were shut down\..*An outage begins at 09:38:47,/s);
+    expect(head).not.toMatch(/lost|refused/);
+  });
+
+  it('is told beside a fatal error', async () => {
+    expect(await headOf(excerptsIn('zk-no-snapshot'))).toMatch(/fatal error.*S3 was lost at 09:32:23.*at least 13 s/s);
+  });
+});
+
+describe('a line that no server owns', () => {
+  it('shows no stop and no search of any', async () => {
+    const mixed =
+      follows(1, 'a1') + follows(1, 'b2') + follows(1, 'c3') + etcd(9, 'received terminated signal, shutting down...');
+    expect(await standingIn({ mixed })).toEqual(['a1 leads', 'b2 follows', 'c3 follows']);
+    const looks = [1, 2].map((id) => zk(0, '', `New election. My id = ${id}, proposed zxid=0x0`)).join('');
+    const waits = [1, 20].map((second) => zk(second, '', 'Notification time out: 25600')).join('');
+    expect((await jsonOn({ a: looks + waits })).findings).toEqual([]);
+  });
+});
+
+describe('a standalone server', () => {
+  const texts = excerptsIn('zk-standalone-member');
+
+  it('is named if it is a member, also without myid in its lines', async () => {
+    const fsync = '2027-01-05 09:31:24,000 [myid:] - INFO  [SyncThread:0:FileTxnLog@285] - Creating new log file\n';
+    const bare = eachLog(texts, (text, i) => text.replace(/\[myid:\d\]/g, '[myid:]') + (i === 0 ? fsync : ''));
+    for (const logs of [texts, bare]) {
+      const json = await jsonOn(logs);
+      expect([findingsIn(json), json.servers.length]).toEqual([['standalone 1'], 3]);
+      expect(await standingIn(logs)).toContain('S1 standalone');
+    }
+  });
+
+  it('is no fault before it joins an ensemble', async () => {
+    const alone = zk(0, 1, 'Either no config or no quorum defined in config, running  in standalone mode');
+    const joins = zk(20, 1, 'Starting quorum peer') + zk(21, 1, 'New election. My id = 1, proposed zxid=0x4');
+    expect(await storyOf(alone + joins)).toMatch(/^Ensemble has found no fault.*S1 starts as a standalone server/s);
+  });
+});
+
+describe('a reconfig of ZooKeeper', () => {
+  const texts = excerptsIn('zk-leader-removed');
+
+  it('ends the reign of the removed leader, which does not follow in the end', async () => {
+    expect(await jsonOn(texts)).toMatchObject({ leaders: [{ ended: 'removed' }, { ended: null }], unexplained: [] });
+    const story = await storyOn(texts);
+    expect(story).toMatch(/^A reconfig has removed S3\./);
+    expect(story).not.toMatch(/No line says why|new election|gives up|connections of S3/);
+    expect(await standingIn(texts)).toEqual(['S1 leads', 'S2 follows', 'S3 unreached']);
+  });
+
+  it('names the successor in the log of a follower', async () => {
+    expect((await jsonOn({ a: texts['zk2.log'] })).leaders).toMatchObject([
+      { id: '3', ended: 'handover' },
+      { id: '1', epoch: 2 },
+    ]);
+  });
+
+  it('has not removed a new server that syncs before it is added', async () => {
+    const texts = textsOf('zk-leader-killed');
+    const joins =
+      '2026-12-30 09:42:00,000 [myid:2] - INFO [LearnerHandler] - Follower sid: 4 not in the current config 1\n';
+    expect(await storyOn({ ...texts, 'zk-b.log': texts['zk-b.log'] + joins })).not.toContain('reconfig');
+  });
+});
+
+describe('a full quota of etcd', () => {
+  it('is named, and its lines stay in the JSON', async () => {
+    expect(await jsonOn(excerptsIn('etcd-quota-full'))).toMatchObject({
+      findings: [{ kind: 'quota-full', id: null }],
+      unexplained: [{ cause: 'NOSPACE', diagnosed: true }],
+    });
+  });
+
+  it('ends with its alarm', async () => {
+    const raised = follows(1, 'a1') + etcd(5, 'alarm NOSPACE raised by peer a1', 'W');
+    expect(await storyOf(raised)).toContain('No line shows that the alarm was disarmed');
+    const disarmed = etcd(9, 'alarm disarmed action:DEACTIVATE memberID:161 alarm:NOSPACE');
+    expect(await storyOf(raised + disarmed)).toContain('disarmed at 10:00:09');
+  });
+});
+
+it.each(['', follows(0, 'a1')])('failed health checks stay beside slow reads, after %j', async (before) => {
+  const slow = (second) => etcd(second, 'read-only range request took too long (1s) to execute', 'W');
+  const check = etcd(3, 'health check for peer 1111aaaa2222bbbb could not connect: json: cannot unmarshal', 'W');
+  const { unexplained } = await jsonOn({ a: before + slow(1) + slow(3) + check + check });
+  expect(unexplained.flatMap(({ peers }) => peers)).toEqual(['1111aaaa2222bbbb']);
+});
+
+it.each([
+  ['a\rb\r\rc\r\nd\r', ['a', 'b', '', 'c', 'd']],
+  ['a\r\r\nb\rc\n', ['a\r\r', 'b\rc']],
+])('the lines of %j end as its first one does, in chunks of any size', async (text, expected) => {
+  const lead = '.'.repeat(70);
+  for (const chunks of [[lead + text], [lead, ...text]]) {
+    const lines = [];
+    await eachLine({ name: 'a', chunks: chunks.map((chunk) => Buffer.from(chunk)) }, (line) =>
+      lines.push(line.replace(lead, '')),
+    );
+    expect(lines).toEqual(expected);
+  }
+});
