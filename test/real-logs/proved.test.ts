@@ -85,6 +85,12 @@ describe('an outage', () => {
     );
   });
 
+  it('leaves the leader only probable after the last sign of life', async () => {
+    const { moments, outages } = await reportOn(excerptsIn('etcd-power-cut'));
+    const before = moments.findLast(({ id, at, change }) => id.startsWith('fcee') && at < outages[0].from && change);
+    expect(before.change).toMatchObject({ role: 'leads', isInferred: true });
+  });
+
   it('begins when a majority starts, also if the logs end before the election', async () => {
     const [b, c] = ['b2', 'c3'].map((id) => follows(1, id) + restarts(30, id));
     expect((await jsonOn({ a: follows(1, 'a1'), b, c })).outages).toMatchObject([

@@ -81,10 +81,12 @@ export function momentsOf(log: Lines, members: Members, reigns: readonly Reign[]
     }
   };
   const withLines = (event: Seen): readonly Moment[] =>
-    ofEvent(event).map(({ change, ...moment }) => {
-      if (change?.role === undefined) return { ...moment, ...(change && { change }) };
+    ofEvent(event).map((moment) => {
+      const { at, id, change, said } = moment;
+      if (change?.role === undefined) return moment;
       // A member takes part in a handover while it shuts down.
-      return isStopping(event, log) ? moment : { ...moment, change, lines: linesOf(event) };
+      if (isStopping(event, log)) return { at, id, ...(said && { said }) };
+      return said ? moment : { at, id, change, lines: linesOf(event) };
     });
   return [
     ...log.events.flatMap(withLines),

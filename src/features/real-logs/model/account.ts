@@ -194,7 +194,7 @@ export interface Moment {
   readonly change?: Partial<State>;
   /** The lines that show the change, unless `said` has them. */
   readonly lines?: readonly number[];
-  /** A message that arrives at this time. */
+  /** A message that arrives at this time. Such a moment has no sentence. */
   readonly sent?: { readonly to: string; readonly token: Token };
   readonly said?: Said;
 }

@@ -86,7 +86,8 @@ export function historyOf(account: Account, log: Log<Fact>, catalogue: string): 
   const moments = all
     .toSorted((a, b) => a.at - b.at)
     .flatMap((step): Moment[] => {
-      const { change: wanted, isEnding: _, lines = step.said?.proof.lines, ...rest } = step;
+      const { at, id, said, sent, change: wanted, lines = said?.proof.lines } = step;
+      const rest: Moment = said ? { at, id, said } : sent ? { at, id, sent } : { at, id };
       const before = lastStates.get(rest.id) ?? unknownState;
       const change = isOutdated(step, before) ? undefined : wanted;
       // The end of its log changes nothing for a server that has left.
@@ -147,7 +148,9 @@ function momentsOfReign(reign: Reign, next: Reign | undefined, account: Account,
   const isGone = cause === 'closed' || cause === 'silent' || cause === 'unknown';
   const change = stopped?.includes(id) ? becomes('stopped') : isGone && !stopped && changes[cause];
   const ends: Step = { at, id, said, isEnding: true, ...(change && { change }) };
-  if (!ending.isOutage || next === undefined) return [begins, ends];
+  // It can have died at any time after the last sign of life.
+  const fades = ending.lastSign ? [{ at: ending.lastSign.at + 1, id, change: { isInferred: true } }] : [];
+  if (!ending.isOutage || next === undefined) return [begins, ...fades, ends];
   const outage = {
     kind: 'outage',
     says: shared(isOpenEnded(ending) ? 'outage.atLeast' : 'outage', { time: spanText(next.from - at) }),
@@ -155,7 +158,7 @@ function momentsOfReign(reign: Reign, next: Reign | undefined, account: Account,
       lastSignText(ending, account) ?? shared('outage.because', { from: timeOfDay(at), to: timeOfDay(next.from) }),
     proof: { lines: outageOf(ending, next).lines, inferredBy: shared('rule.outage') },
   };
-  return [begins, ends, { at: next.from + 1, id: next.id, said: outage }];
+  return [begins, ...fades, ends, { at: next.from + 1, id: next.id, said: outage }];
 }
 
 /**

@@ -59,8 +59,13 @@ export const reignAt = <T extends { readonly from: number }>(reigns: readonly T[
 type Quoted = Pick<Event, 'quotes'>;
 
 /** The numbers of the lines that these events or alarms have. The first ones win if there are too many. */
-export const linesOf = (...events: readonly (Quoted | readonly Quoted[] | null | undefined)[]): readonly number[] =>
-  distinct(events.flat().flatMap((event) => event?.quotes.map(({ id }) => id) ?? [])).slice(0, logLimits.proof);
+export const linesOf = (...events: readonly (Quoted | readonly Quoted[] | null | undefined)[]): readonly number[] => {
+  const ids = new Set<number>();
+  for (const each of events)
+    for (const event of each && 'quotes' in each ? [each] : (each ?? []))
+      for (const { id } of event?.quotes ?? []) if (ids.size < logLimits.proof) ids.add(id);
+  return [...ids];
+};
 
 /** A log can go on in the next file. Within one file, it does not go on where the time jumps back. */
 export const isSameLog = (a: Event, b: Event): boolean => a.part === b.part || a.quotes[0]?.file !== b.quotes[0]?.file;

@@ -215,7 +215,7 @@ export const rules: readonly Rule[] = [
     'currentEpoch not found!',
     after(/default of (\d+)\./, ([epoch]) => ({ kind: 'noEpoch', epoch: Number(epoch) })),
   ),
-  rule('Restarting Leader Election', () => ({ kind: 'reconfigures' })),
+  rule('Leader Election', (_, line) => (line.includes('Restarting ') ? { kind: 'reconfigures' } : null)),
   rule(
     'Suggested leader:',
     after(/^ (\d+)/, ([leader = '']) => ({ kind: 'suggests', leader })),

@@ -101,17 +101,20 @@ function place(session: Session, found: Leadership[], log: Lines): boolean {
     suggested === undefined ? undefined : found.findLast(({ sessions }) => sessions.some((each) => each === previous));
   const [epoch, at] = [Math.max(epochOf(session, id), former ? former.epoch + 1 : 0), readyAt(session)];
   // After lost disks, an epoch can be led twice. A server never elects a leader that it has already followed in that epoch.
+  const hasElected = hasSeenElection(session, id, log);
   const isPast = ({ sessions }: Leadership): boolean =>
-    sessions.some((each) => each.by === by && each.events.upToDate) && hasSeenElection(session, id, log);
-  const own = found.filter((each) => each.id === id);
-  const equal = own.filter((each) => each.epoch === epoch);
-  const latest = equal.findLast((each) => each.from <= at + (each.serves ? servesMs : 0)) ?? equal[0];
+    hasElected && sessions.some((each) => each.by === by && each.events.upToDate);
+  const equal = found.filter((each) => each.epoch === epoch);
+  const own = equal.filter((each) => each.id === id);
+  const latest = own.findLast((each) => each.from <= at + (each.serves ? servesMs : 0)) ?? own[0];
+  const isNear = (each: Leadership): boolean => each.serves !== null && each.id === id && each.from <= at + joinMs;
   // Each election that fails after its discovery uses up an epoch, which the votes do not show.
   const same =
-    (latest && isPast(latest) ? equal.find((each) => each.from > latest.from && each.from <= at + joinMs) : latest) ??
-    own.find((each) => each.epoch > epoch && each.from <= at + joinMs && each.serves && !isPast(each));
+    (latest && isPast(latest) ? own.find((each) => each.from > latest.from && isNear(each)) : latest) ??
+    found.find((each) => each.epoch > epoch && isNear(each) && !isPast(each));
+  const rival = equal.at(-1);
   if (same !== undefined) same.sessions.push(session);
-  else if (hasServed(session, log) && found.every((each) => each.epoch !== epoch || isPast(each)))
+  else if (hasServed(session, log) && (rival === undefined || isPast(rival)))
     found.push({ id, epoch, from: at, serves: null, sessions: [session] });
   return true;
 }

@@ -26,7 +26,8 @@ export function eventsOf(streams: readonly (readonly Entry[])[]): readonly Event
       const original = seen.get(key) ?? (seen.get(second) === part ? undefined : seen.get(second));
       if (original !== undefined && original !== part && by !== mixed) copied.push(original);
       if (original !== undefined || (at === null && !rule.isTimeless)) continue;
-      seen.set(key, part).set(second, part);
+      seen.set(key, part);
+      if (isCoarse) seen.set(second, part);
       events.push({ by, part, at: at ?? start, until: until ?? start, count, isCoarse, cause, quotes, ...fact });
     }
     originals.push(originals[copied[sharedLines - 1] ?? part] ?? part);
@@ -45,8 +46,9 @@ export function ownerFinder(entries: readonly Entry[]): (first: number, last: nu
   const lines = entries.map(({ quotes }) => quotes[0]?.line ?? 0);
   return (first, last) => {
     const [from, to] = [lines.findLastIndex((line) => line <= first), lines.findIndex((line) => line >= last)];
-    const [owner = mixed, ...others] = from < 0 ? [] : distinct(owners.slice(from, to < 0 ? undefined : to + 1));
-    return owner === mixed || others.length > 0 ? null : owner;
+    const owner = owners[from] ?? mixed;
+    const other = owners.findIndex((each, i) => i > from && each !== owner);
+    return owner === mixed || (other >= 0 && (to < 0 || other <= to)) ? null : owner;
   };
 }
 
