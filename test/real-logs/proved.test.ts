@@ -32,6 +32,13 @@ describe.each(recordings)('the report on %s', (name) => {
   });
 });
 
+it('each exit of a crash loop is in the history, with its own line', async () => {
+  const log = [10, 20, 30].map((second) => restarts(second, 'b2') + etcd(second + 1, 'cannot go on', 'C')).join('');
+  const { moments, quotes } = await reportOn({ log });
+  const lines = moments.flatMap(({ said }) => (said?.kind === 'fatal' ? quotes.get(said.proof.lines[0]).line : []));
+  expect(lines).toEqual([2, 4, 6]);
+});
+
 describe('a report without a diagnosis', () => {
   const calm = { a: follows(1, 'a1'), b: follows(1, 'b2'), c: follows(2, 'c3') };
 
@@ -62,6 +69,15 @@ describe('a report without a diagnosis', () => {
   });
 });
 
+it('a restart is no lost contact if the clock of a peer is ahead', async () => {
+  const c = follows(1, 'c3') + restarts(9, 'c3') + follows(10, 'c3');
+  const b =
+    follows(26, 'b2') +
+    etcd(33, 'lost the TCP streaming connection with peer c3 (stream)') +
+    etcd(35, 'peer c3 became active');
+  expect(await headOf({ a: follows(1, 'a1'), b, c })).toMatch(/^Ensemble has found no fault that it knows/);
+});
+
 describe('dropped entries', () => {
   it('are named, and never called uncommitted', async () => {
     const story = await storyOn(excerptsIn('zk-one-empty-one-behind'));
@@ -69,9 +85,15 @@ describe('dropped entries', () => {
     expect(story).not.toContain('committed');
   });
 
+  it('are the headline if a snapshot overwrites them and no epoch has gone back', async () => {
+    expect(await headOf(excerptsIn('zk-old-copy'))).toMatch(
+      /^At 19:58:00, S3 dropped entries that its leader lacked\.\n.*after 0x1000000a6, up to 0x100000115/,
+    );
+  });
+
   it('are named after a conflict in Raft, which is no history that goes back', async () => {
     const log = follows(1, 'b2') + etcd(5, 'found conflict at index 12 [existing term: 2, conflicting term: 3]');
-    expect(await storyOf(log)).toMatch(/^Ensemble has found no fault.*b2 drops its entries from index 12 on\./s);
+    expect(await storyOf(log)).toMatch(/^At 10:00:05, b2 dropped entries.*from index 12 on\..*no fault that it knows/s);
   });
 });
 
@@ -190,7 +212,10 @@ describe('a full quota of etcd', () => {
     const raised = follows(1, 'a1') + etcd(5, 'alarm NOSPACE raised by peer a1', 'W');
     expect(await storyOf(raised)).toContain('No line shows that the alarm was disarmed');
     const disarmed = etcd(9, 'alarm disarmed action:DEACTIVATE memberID:161 alarm:NOSPACE');
-    expect(await storyOf(raised + disarmed)).toContain('disarmed at 10:00:09');
+    const refused = [6, 8].map((second) => etcd(second, 'failed to apply request, err is etcdserver: no space', 'W'));
+    const story = await storyOf(raised + refused.join('') + disarmed);
+    expect(story).toMatch(/is at 10:00:05.*disarmed at 10:00:09/);
+    expect(story).not.toContain('Warning');
   });
 });
 

@@ -61,6 +61,11 @@ describe('a history that goes back', () => {
     },
   );
 
+  it('shows in the log of a restored leader that follows another one in its own epoch', async () => {
+    const json = await jsonOn({ a: excerptsIn('single')['two-leaders.log'] });
+    expect([leadersIn(json), findingsIn(json)]).toEqual([['3 in 1', '3 in 2', '2 in 2'], ['went-back 3']]);
+  });
+
   it('has no successor and no refused connections in a new cluster', async () => {
     const texts = excerptsIn('etcd-restored-new-token');
     expect(await storyOn(texts)).not.toMatch(/took over|refused|was lost/);

@@ -109,7 +109,8 @@ export const lookupAtDial = /dial tcp: lookup (?!.*operation was canceled)/;
 export const noRoute =
   /no route to host|(?:network|host) is unreachable|host is down|to an unreachable (?:host|network)/;
 
-export const fullQuota = /NOSPACE|database space (?:quota )?exceeded|exceeded backend quota/;
+export const fullQuota =
+  /NOSPACE|etcdserver: no space(?! left)|database space (?:quota )?exceeded|exceeded backend quota/;
 
 /** What a removed member logs about itself, and what its peers log when it calls. */
 const farewell = /permanently removed|data-dir used by this member/;

@@ -45,7 +45,10 @@ function quotaFindings(open: readonly Series[], log: Lines): readonly Finding[] 
       id: null,
       at: first.at ?? 0,
       says: say('quota-full'),
-      because: say('quota-full.because', { at: disarmed ? timeOfDay(disarmed.at) : 'never' }),
+      because: say('quota-full.because', {
+        from: first.at === null ? 'never' : timeOfDay(first.at),
+        at: disarmed ? timeOfDay(disarmed.at) : 'never',
+      }),
       advice: say('quota-full.advice'),
       lesson: 'the-log',
       proof: known(linesOf(first, disarmed, alarms)),

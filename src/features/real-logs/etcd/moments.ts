@@ -8,6 +8,7 @@ import {
   type Said,
   type Search,
   tokenOf,
+  unreached,
 } from '../model/account';
 import { searchesIn } from '../model/gaps';
 import { linesOf, reignAt } from '../model/log';
@@ -39,9 +40,11 @@ export function momentsOf(log: Lines, members: Members, reigns: readonly Reign[]
     const name = nameOf(id);
     switch (event.kind) {
       case 'conflict':
-        return isNamed(id) ? [{ at, id, said: told('drops', { name, index: String(event.index) }, event) }] : [];
+        return isNamed(id)
+          ? [{ at, id, said: told('drops', { name, index: String(event.index) }, event), isDrop: true }]
+          : [];
       case 'misses':
-        return isNamed(id) && isLasting(event, log) ? [{ at, id: event.whom, change: becomes('unreached') }] : [];
+        return isNamed(id) && isLasting(event, log) ? [unreached(at, event.whom, linesOf(event))] : [];
       case 'loaded':
         return [{ at, id, change: { position: positionText(event.position) } }];
       case 'campaigns':
@@ -75,7 +78,7 @@ export function momentsOf(log: Lines, members: Members, reigns: readonly Reign[]
       case 'loses':
         return reignAt(reigns, at)?.id === event.peer ? [] : ofLoss(event, log, members);
       case 'reaches':
-        return hasReturned(event, log, reigns) ? [{ at, id: event.peer, change: becomes('unknown') }] : [];
+        return ofContact(event, log, reigns);
       default:
         return [];
     }
@@ -86,7 +89,7 @@ export function momentsOf(log: Lines, members: Members, reigns: readonly Reign[]
       if (change?.role === undefined) return moment;
       // A member takes part in a handover while it shuts down.
       if (isStopping(event, log)) return { at, id, ...(said && { said }) };
-      return said ? moment : { at, id, change, lines: linesOf(event) };
+      return said || moment.lines ? moment : { at, id, change, lines: linesOf(event) };
     });
   return [
     ...log.events.flatMap(withLines),
@@ -149,14 +152,22 @@ function ofAnswer(event: Seen<'answers'>, { nameOf }: Members): readonly Moment[
   return [{ at, id, change: { position }, ...(isNewer && !isPre && { said: told('refuses', values, event) }) }, sent];
 }
 
-/** Without its log, or after the stop at its end, only a new connection that lasts shows that a member runs again. It does not show its role. */
-function hasReturned({ at, by, peer }: Seen<'reaches'>, log: Lines, reigns: readonly Reign[]): boolean {
+/** A new connection that lasts shows that a member runs again. It does not show its role. */
+function ofContact(event: Seen<'reaches'>, log: Lines, reigns: readonly Reign[]): readonly Moment[] {
+  const { at, by, peer } = event;
   const reign = reignAt(reigns, at);
-  const last = log.of(peer, log.endOf(peer) - stoppingMs).findLast(({ kind }) => kind === 'stops' || kind === 'start');
-  const isBeyondLog = !log.byServer.has(peer) || (last?.kind === 'stops' && at > log.endOf(peer));
-  if (!isBeyondLog || (reign?.id === peer && (reign.ending?.at ?? Infinity) >= at)) return false;
-  return !log.all('misses', at, at + 1000).some((each) => each.by === by && each.whom === peer && each.at > at);
+  const isLeader = reign?.id === peer && (reign.ending?.at ?? Infinity) >= at;
+  if (isLeader || log.all('misses', at, at + 1000).some((each) => each.by === by && each.whom === peer && each.at > at))
+    return [];
+  const moment = { at, id: peer, change: becomes('unknown'), lines: linesOf(event) };
+  if (!log.byServer.has(peer)) return [moment];
+  // Its own log tells its start, unless that log has ended or the clocks disagree.
+  return [{ ...moment, onlyAfter: 'closed' }, ...(hasEndedWithStop(peer, at, log) ? [moment] : [])];
 }
+
+const hasEndedWithStop = (id: string, time: number, log: Lines): boolean =>
+  time > log.endOf(id) &&
+  log.of(id, log.endOf(id) - stoppingMs).findLast(({ kind }) => kind === 'stops' || kind === 'start')?.kind === 'stops';
 
 /** Closed connections and a log that stops show a member gone. */
 function ofLoss(event: Seen<'loses'>, log: Lines, { nameOf }: Members): readonly Moment[] {

@@ -190,13 +190,16 @@ export interface State {
 export interface Moment {
   readonly at: number;
   readonly id: string;
-  /** The role `unreached` only replaces `follows`. */
   readonly change?: Partial<State>;
+  /** The change rests on a peer's line, and holds only if the server has this role until then. */
+  readonly onlyAfter?: State['role'];
   /** The lines that show the change, unless `said` has them. */
   readonly lines?: readonly number[];
   /** A message that arrives at this time. Such a moment has no sentence. */
   readonly sent?: { readonly to: string; readonly token: Token };
   readonly said?: Said;
+  /** The server drops entries, and `said.because` says which. */
+  readonly isDrop?: boolean;
 }
 
 export const unknownState: State = {
@@ -214,6 +217,15 @@ export const becomes = (
   era: number | null = null,
   other: string | null = null,
 ): Partial<State> => ({ role, era, other, isInferred: false });
+
+/** A peer has no contact with a server, so it does not count as a follower. */
+export const unreached = (at: number, id: string, lines: readonly number[]): Moment => ({
+  at,
+  id,
+  change: becomes('unreached'),
+  onlyAfter: 'follows',
+  lines,
+});
 
 export const tokenOf = (form: Token['form'], label: string): Token => ({
   form,

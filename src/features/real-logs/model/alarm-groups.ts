@@ -1,6 +1,6 @@
 import { groupBy } from '../../../engine/kernel/group-by';
 import type { Sentence } from '../../../engine/kernel/sentence';
-import { type Account, becomes, known, type Moment, type Reign, type Said } from './account';
+import { type Account, becomes, known, type Moment, type Reign, type Said, unreached } from './account';
 import { type AlarmRules, type Level, levels, type Series, wordingOf } from './alarm-rules';
 import { dateAndTime } from './calendar';
 import { logLimits } from './limits';
@@ -60,7 +60,7 @@ function howOften({ count, at, until, hasStamp }: Series): Sentence {
 export function withLostContacts(account: Account, open: readonly Series[], { transient }: AlarmRules): Account {
   const moments = open.flatMap((each): Moment[] =>
     each.peer !== null && each.until !== null && transient.test(wordingOf(each))
-      ? [{ at: each.until, id: each.peer, change: becomes('unreached'), lines: linesIn(each) }]
+      ? [unreached(each.until, each.peer, linesIn(each))]
       : [],
   );
   return { ...account, moments: [...account.moments, ...moments] };
@@ -69,22 +69,24 @@ export function withLostContacts(account: Account, open: readonly Series[], { tr
 /** A process takes this long to exit. */
 const exitMs = 2000;
 
+function timesOf(series: Series) {
+  const { at, until, hasStamp, recurrences } = series;
+  const ends = [at, until].flatMap((time) => (time === null ? [] : { at: time, hasStamp, lines: linesIn(series) }));
+  return [...ends, ...recurrences.map(({ at, quote }) => ({ at, hasStamp, lines: [quote.id] }))];
+}
+
 /** Tells the last fatal line of a process in the history. If a log ends with one, its server no longer counts as the leader or as a follower. */
 export function withFatalLines(account: Account, series: readonly Series[], log: Log<Fact>): Account {
   const fatal = series.filter(({ level }) => level === 'fatal');
   const moments = account.servers.flatMap(({ id, name }): Moment[] => {
     const starts = log.all('start').filter(({ by }) => by === id);
-    const times = fatal
-      .flatMap((each) =>
-        each.by === id ? distinct([each.at, each.until]).flatMap((at) => (at === null ? [] : { each, at })) : [],
-      )
-      .sort((a, b) => a.at - b.at);
+    const times = fatal.flatMap((each) => (each.by === id ? timesOf(each) : [])).sort((a, b) => a.at - b.at);
     const lastOfProcess = new Map(times.map((time) => [starts.findLast(({ at }) => at <= time.at), time]));
-    return [...lastOfProcess.values()].map(({ each, at }) => {
-      const because = each.hasStamp ? null : shared('fatal.later');
-      const said = { kind: 'fatal', says: shared('fatal', { name }), because, proof: known(linesIn(each)) };
+    return [...lastOfProcess.values()].map(({ at, hasStamp, lines }) => {
+      const because = hasStamp ? null : shared('fatal.later');
+      const said = { kind: 'fatal', says: shared('fatal', { name }), because, proof: known(lines) };
       const goesOn = log.of(id, at + 1).some((event) => event.kind === 'start' || event.at > at + exitMs);
-      return { at: at + (each.hasStamp ? 0 : 1), id, said, ...(!goesOn && { change: becomes('unknown') }) };
+      return { at: at + (hasStamp ? 0 : 1), id, said, ...(!goesOn && { change: becomes('unknown') }) };
     });
   });
   const ended = (reign: Reign): Reign => {

@@ -37,6 +37,8 @@ export interface Series extends Omit<Alarm, 'address'> {
   /** `quotes` has the first line of each. */
   readonly addresses: readonly string[];
   readonly quotes: readonly Quote[];
+  /** The first repeats of a fatal line. Each can be the end of another process. */
+  readonly recurrences: readonly { readonly at: number; readonly quote: Quote }[];
 }
 
 /** How one product writes alarms. `harmless` and the patterns below it are tried on `wordingOf` an alarm. */

@@ -112,8 +112,8 @@ function rolesIn({ reigns, moments }: Account): (series: Series) => readonly (st
     ...reigns.flatMap(({ id, ending }) =>
       ending?.cause === 'closed' && !ending.stopped ? { id, at: ending.at, role: 'closed' } : [],
     ),
-    ...moments.flatMap(({ id, at, change }) =>
-      change?.role && change.role !== 'unreached' ? { id, at, role: change.role } : [],
+    ...moments.flatMap(({ id, at, change, onlyAfter }) =>
+      change?.role && !onlyAfter ? { id, at, role: change.role } : [],
     ),
   ].sort((a, b) => a.at - b.at);
   return ({ peer, until }) =>

@@ -38,6 +38,7 @@ export function headlinesOf(given: Conclusions): { readonly verdict: Said | null
   const { account, history, findings, alarms, refusals, rollbacks } = given;
   const loss = lostLeader(account, history);
   const changes = present(
+    ...dropsIn(account),
     refusals?.kind === 'refusing' ? refusals : null,
     account.removals ?? null,
     inRoles(['stopped'], given),
@@ -128,6 +129,16 @@ function openQuestion(given: Conclusions): Said | null {
     because: shared('verdict.noLeader'),
     proof: known(ending.proof.lines),
   };
+}
+
+/** The latest drop of each server. After an older copy of the same epoch has won an election, nothing else shows the loss. */
+function dropsIn(account: Account): readonly Said[] {
+  const drops = account.moments.filter(({ isDrop }) => isDrop).sort((a, b) => a.at - b.at);
+  return [...new Map(drops.map((drop) => [drop.id, drop])).values()].flatMap(({ id, at, said }) =>
+    said
+      ? { ...said, kind: 'dropped', says: shared('verdict.dropped', { name: nameIn(account, id), at: timeOfDay(at) }) }
+      : [],
+  );
 }
 
 /** The headline for the members whose newest line shows a stop, or a lost contact. */

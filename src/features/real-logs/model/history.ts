@@ -104,9 +104,9 @@ export function historyOf(account: Account, log: Log<Fact>, catalogue: string): 
   return { chapters: chaptersOf(account, moments[0]?.at ?? 0, catalogue), moments, lastStates, newest };
 }
 
-/** A lost contact contradicts only a server that follows, and the end of a reign says nothing new about one that has left office. */
-function isOutdated({ change, isEnding }: Step, { role }: State): boolean {
-  return isEnding ? role !== 'leads' && role !== 'unknown' : change?.role === 'unreached' && role !== 'follows';
+/** The end of a reign says nothing new about a server that has left office. */
+function isOutdated({ onlyAfter, isEnding }: Step, { role }: State): boolean {
+  return isEnding ? role !== 'leads' && role !== 'unknown' : (onlyAfter ?? role) !== role;
 }
 
 /** Whether the beginning of an outage can be earlier than any line shows. */
@@ -118,6 +118,7 @@ export const lastSignText = ({ lastSign, at }: Ending, account: Account): Senten
   shared('outage.lastSign', {
     name: nameIn(account, lastSign.by),
     at: dateAndTime(lastSign.at).slice(0, 19),
+    from: timeOfDay(at),
     time: spanText(at - lastSign.at),
   });
 

@@ -22,6 +22,8 @@ export const logLimits = {
   seriesOfSource: 200,
   /** Addresses that are kept of alarms which differ in nothing else. */
   addresses: 10,
+  /** Repeats of one fatal line in the history, besides the last. */
+  recurrences: 20,
   /** Groups of alarms in a report. */
   groups: 20,
   /** Steps of a run on the stage. */

@@ -51,5 +51,6 @@ function corrected(event: Event, clocks: ReadonlyMap<string, Clock>): Event {
 function correctedSeries(series: Series, clocks: ReadonlyMap<string, Clock>): Series {
   const { by, at, until } = series;
   const offset = clocks.get(by ?? '')?.offsetMs ?? 0;
-  return at === null || until === null ? series : { ...series, at: at - offset, until: until - offset };
+  const recurrences = series.recurrences.map((each) => ({ ...each, at: each.at - offset }));
+  return at === null || until === null ? series : { ...series, at: at - offset, until: until - offset, recurrences };
 }

@@ -139,6 +139,8 @@ export function reportOf(system: System, log: Log<Fact>, clocks: ReadonlyMap<str
   const quotes = new Map<number, Quote>();
   for (const event of [...log.events, ...read.series])
     for (const quote of event.quotes) if (wanted.has(quote.id)) quotes.set(quote.id, quote);
+  for (const { quote } of read.series.flatMap(({ recurrences }) => recurrences))
+    if (wanted.has(quote.id)) quotes.set(quote.id, quote);
   return {
     system: name,
     catalogue,

@@ -35,7 +35,7 @@ const slackMs = 2000;
 function downtimesOf(account: Account, log: Log<Fact>): readonly Downtime[] {
   // The vote of a server without a log can have waited in a queue, long after its election.
   const moments = account.moments
-    .filter((moment) => ![undefined, 'unreached'].includes(roleOf(moment)) && log.byServer.has(moment.id))
+    .filter((moment) => roleOf(moment) !== undefined && !moment.onlyAfter && log.byServer.has(moment.id))
     .sort((a, b) => a.at - b.at);
   const down = new Map<string, Moment>();
   const take = (moment: Moment): void => {

@@ -85,9 +85,13 @@ function findingOf(
   const voters = membersIn(account, reign?.from).filter(({ isObserver }) => !isObserver);
   const early = new Set(own.filter(({ start }) => start.event.at <= (reign?.from ?? Infinity)).map(idOf));
   const hasOlderLeader = own.some(
-    ({ joined, former }) => joined && joined.epoch < former.epoch + Number(joined.how === 'supports'),
+    ({ joined, former }) => joined?.leader && joined.epoch < former.epoch + Number(joined.how === 'supports'),
   );
-  const isWhole = repeat?.isCertain || hasOlderLeader || (voters.length > 1 && voters.every(({ id }) => early.has(id)));
+  const hasRival = (): boolean =>
+    own.some(({ former }) => former.epoch === reign?.epoch) &&
+    account.reigns.some(({ id, epoch }) => epoch === reign?.epoch && id !== reign.id);
+  const isWhole =
+    repeat?.isCertain || hasOlderLeader || hasRival() || (voters.length > 1 && voters.every(({ id }) => early.has(id)));
   if (!isWhole && supporters.length === 0) return null;
   const told = isWhole ? own : supporters;
   const [first] = told;

@@ -29,6 +29,7 @@ export function marksOf(log: Lines, sessions: readonly Session[], reigns: readon
       ...(gets && reign && (synced || hasSupported(session, reign, log))
         ? [mark(hasSupported(session, reign, log) ? 'supports' : 'catchesUp', reign.epoch, synced ?? gets, reign.id)]
         : []),
+      ...(upToDate && !reign ? [mark('catchesUp', 0, upToDate)] : []),
       ...(upToDate && winner !== null ? [mark('holds', epochOf(session, winner), upToDate)] : []),
       ...(inEpoch ? [mark('holds', inEpoch.epoch, inEpoch)] : []),
     ];

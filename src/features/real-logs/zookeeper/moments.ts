@@ -1,6 +1,6 @@
 import type { Contest } from '../../../engine/contract/contest';
 import type { Token } from '../../../engine/contract/story';
-import { becomes, type Disk, known, type Moment, type Said, type Server, tokenOf } from '../model/account';
+import { becomes, type Disk, known, type Moment, type Said, type Server, tokenOf, unreached } from '../model/account';
 import { linesOf, reignAt } from '../model/log';
 import { shared } from '../model/sentences';
 import { mixed } from '../model/system';
@@ -33,12 +33,7 @@ export function momentsOf(log: Lines, { servers, sessions, reigns, syncs }: Conc
     ...reigns.flatMap(({ id, election }) => (election ? [{ at: election.at, id, said: victory(id, election) }] : [])),
     ...syncs.flatMap((sync) => ofSync(sync, log)),
     ...log.all('broken').flatMap((event) => ofBroken(event, log, reigns, servers)),
-    ...droppedLearners(log).map(({ peer, goodbye }) => ({
-      at: goodbye.at,
-      id: peer,
-      change: becomes('unreached'),
-      lines: linesOf(goodbye),
-    })),
+    ...droppedLearners(log).map(({ peer, goodbye }) => unreached(goodbye.at, peer, linesOf(goodbye))),
     ...silencesOf(log).flatMap(({ peer, timeout, goodbye, limits, isBlamed }): Moment[] => {
       const values = { name: nameOf(goodbye.by), peer: nameOf(peer) };
       const said = told('timesOut', values, [timeout, goodbye]);
@@ -148,7 +143,7 @@ function ofSync(sync: ZooKeeperSync, log: Lines): readonly Moment[] {
   const change = { ...(at > log.endOf(id) && becomes('follows', epoch, leader && nameOf(leader))), position };
   return [
     ...(leader === null ? [] : [{ at, id: leader, sent: { to: id, token: tokenOf(form, mode) } }]),
-    { at, id, change, said },
+    { at, id, change, said, isDrop: mode === 'TRUNC' || isForced },
   ];
 }
 

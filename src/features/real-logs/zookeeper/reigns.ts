@@ -114,9 +114,20 @@ function place(session: Session, found: Leadership[], log: Lines): boolean {
     found.find((each) => each.epoch > epoch && isNear(each) && !isPast(each));
   const rival = equal.at(-1);
   if (same !== undefined) same.sessions.push(session);
-  else if (hasServed(session, log) && (rival === undefined || isPast(rival)))
+  else if (hasServed(session, log) && (rival === undefined || isPast(rival) || hasForgotten(session, rival, id)))
     found.push({ id, epoch, from: at, serves: null, sessions: [session] });
   return true;
+}
+
+/** Whether a learner has served in an epoch, and now joins another leader with an older epoch on its disk. */
+function hasForgotten({ by, votes, previous }: Session, { id, epoch, sessions }: Leadership, leader: string): boolean {
+  // A sync that fails can already have raised its epoch.
+  const recent = previous?.events.start && !previous.events.upToDate ? [...previous.votes, ...votes] : votes;
+  return (
+    id !== leader &&
+    recent.some((vote) => vote.sender === by && vote.leader === by && vote.epoch < epoch) &&
+    sessions.some((each) => each.by === by && (each.events.upToDate ?? each.events.serves))
+  );
 }
 
 /** Whether a learner took part in the election of its leader. One that comes later hears from a leader that is LEADING. */

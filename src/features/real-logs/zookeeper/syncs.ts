@@ -11,7 +11,7 @@ export interface ZooKeeperSync extends Sync {
   readonly leader: string | null;
   /** Where the log of the learner ends afterwards. */
   readonly zxid: Position;
-  /** Where it ended before, and up to where a TRUNC keeps it. Null if no line shows that. */
+  /** Where it ended before, and up to where it agrees with the leader's. Null if no line shows that. */
   readonly had: Position | null;
   readonly kept: Position | null;
   /** It is a SNAP because the leader could not send TRUNC. */
@@ -53,7 +53,20 @@ export function syncsOf(
     const had = events.looking?.zxid ?? other?.had ?? null;
     return epoch === undefined
       ? []
-      : [{ id, epoch, mode, at, lines, leader, zxid, had, kept: zxid, isForced: other?.isForced ?? false }];
+      : [
+          {
+            id,
+            epoch,
+            mode,
+            at,
+            lines,
+            leader,
+            zxid,
+            had,
+            kept: mode === 'TRUNC' ? zxid : (other?.kept ?? null),
+            isForced: other?.isForced ?? false,
+          },
+        ];
   });
   return [...received, ...unmatched].sort((a, b) => a.at - b.at);
 }
@@ -77,6 +90,7 @@ function sentAfter(compares: Seen<'compares'>, log: Lines, reign: ZooKeeperReign
   if (mode === null) return [];
   const refusal = log.all('cannotTruncate', at, at + sameMs).find((event) => event.peer === peer);
   const lines = linesOf(decision, compares, refusal);
+  const elected = reign?.election?.winner.zxid;
   const leader = reign?.id ?? (isNamed(by) ? by : null);
   return [
     {
@@ -88,7 +102,7 @@ function sentAfter(compares: Seen<'compares'>, log: Lines, reign: ZooKeeperReign
       leader,
       zxid: own,
       had: theirs,
-      kept: isAhead ? own : null,
+      kept: isAhead ? own : elected?.[0] === theirs[0] && elected[1] < theirs[1] ? elected : null,
       isForced: refusal !== undefined,
     },
   ];

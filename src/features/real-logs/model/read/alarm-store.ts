@@ -69,6 +69,8 @@ export function addAlarm(store: AlarmStore, { writer, alarm, by, at, hasStamp, q
   const earlier = writer.series.get(key);
   if (earlier !== undefined) {
     if (address !== undefined) addAddress(earlier, address, quote);
+    if (level === 'fatal' && at !== null && earlier.recurrences.length < logLimits.recurrences)
+      earlier.recurrences = [...earlier.recurrences, { at, quote }];
     earlier.lastLine = quote.line;
     return repeat(earlier, at);
   }
@@ -93,6 +95,7 @@ export function addAlarm(store: AlarmStore, { writer, alarm, by, at, hasStamp, q
     isPersistent: false,
     addresses: address === undefined ? [] : [copyOf(address)],
     quotes: causeQuote ? [quote, causeQuote] : [quote],
+    recurrences: [],
     streak: { from: at ?? 0, count: 1 },
   });
 }
