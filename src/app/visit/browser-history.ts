@@ -7,7 +7,7 @@ import type { Clock } from '../../state/player/playback/playback';
 import { browserClock } from '../../ui/hooks/browser-clock';
 
 /** The part of the whereabouts that survives a reload. */
-type Kept = Pick<Whereabouts, 'route' | 'back' | 'dialog'>;
+type Kept = Pick<Whereabouts, 'route' | 'back' | 'dialog'> & Partial<Pick<Whereabouts, 'studying'>>;
 
 /** An entry in the history of the browser. */
 interface Entry {
@@ -106,7 +106,7 @@ function goTo(visit: Visit, entry: Entry): void {
   const known = run === undefined ? undefined : records.get(run);
   const wanted = kept
     ? (visited.get(at) ?? { ...(known ?? where), ...kept })
-    : { ...where, route: routeAt(window.location.hash) ?? playRoute, back: null, dialog: null };
+    : { ...where, route: routeAt(window.location.hash) ?? playRoute, back: null, studying: null, dialog: null };
   const way = Math.sign(at - visit.at);
   // A dialog that was closed left the same place twice. So does a run that the browser has not kept.
   const isTwice = isSame(wanted, where) && addressOf(wanted.route) === addressOf(where.route);
@@ -165,18 +165,19 @@ const isSame = (a: Whereabouts, b: Whereabouts): boolean =>
 
 function restore(page: PageStore, wanted: Whereabouts, clock: Clock): void {
   const { where, navigate } = page.getState();
-  if (isSameRun(wanted.scenario, where.scenario)) navigate(wanted.route, { back: wanted.back, dialog: wanted.dialog });
+  const { route, back, studying, dialog } = wanted;
+  if (isSameRun(wanted.scenario, where.scenario)) navigate(route, { back, studying, dialog });
   else returnToRun(page, wanted, clock);
 }
 
 /** After a reload, the entry has more than the address, such as the bounds of the checker. */
-function reopen(page: PageStore, { route, back }: Kept): void {
+function reopen(page: PageStore, { route, back, studying = null }: Kept): void {
   const { where, navigate } = page.getState();
   if (route.screen === where.route.screen && addressOf(route) === addressOf(where.route))
-    navigate(route, { back, dialog: where.dialog });
+    navigate(route, { back, studying, dialog: where.dialog });
 }
 
-const entryOf = ({ route, back, dialog }: Whereabouts, at: number): Entry =>
-  factsOf(route).isPassing ? { at } : { at, kept: { route, back, dialog } };
+const entryOf = ({ route, back, studying, dialog }: Whereabouts, at: number): Entry =>
+  factsOf(route).isPassing ? { at } : { at, kept: { route, back, dialog, ...(studying && { studying }) } };
 
 const isEntry = (value: unknown): value is Entry => typeof value === 'object' && value !== null && 'at' in value;

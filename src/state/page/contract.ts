@@ -70,6 +70,8 @@ export interface Whereabouts {
   readonly route: Route;
   /** The screen that has led to this one, if this one offers the way back. */
   readonly back: Route | null;
+  /** The list or the round of Practise that the user has left to read. It outlasts a detour, which has its own way back. */
+  readonly studying: Route | null;
   /** The last change takes the place of the one before in the history. */
   readonly isRedirect: boolean;
   /** The scenario of the first run. Each opened run has an object of its own. A joining client changes it too: see `isSameRun`. */

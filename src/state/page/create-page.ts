@@ -32,7 +32,16 @@ export function createPage(first: PlayerStore, memory: Memory = noMemory): PageS
       isWorkbench,
       theme: rememberedTheme(memory),
       first,
-      where: { route: playRoute, back: null, isRedirect: false, scenario, pair: null, dialog: null, origin: null },
+      where: {
+        route: playRoute,
+        back: null,
+        studying: null,
+        isRedirect: false,
+        scenario,
+        pair: null,
+        dialog: null,
+        origin: null,
+      },
       leftRuns: createLeftRuns(),
       heading: null,
       editing: null,
@@ -53,7 +62,8 @@ export function createPage(first: PlayerStore, memory: Memory = noMemory): PageS
       },
       navigate: (route, changes) => {
         if (hasRun(get().where.route) && !hasRun(route)) currentRun(get()).getState().pause();
-        go({ route, back: wayBackFrom(route, get().where), dialog: null, ...changes });
+        const studying = studyingAt(route, get().where);
+        go({ route, back: wayBackFrom(route, { ...get().where, studying }), studying, dialog: null, ...changes });
       },
       openDialog: (id, options) => {
         keepNews(first);
@@ -89,10 +99,16 @@ export function createPage(first: PlayerStore, memory: Memory = noMemory): PageS
 
 const readings: readonly ScreenName[] = ['lesson', 'question', 'revise'];
 
+/** A text can lead to other texts, to background pages and to runs. Any other screen ends the reading. */
+function studyingAt(next: Route, { route, back, studying }: Whereabouts): Route | null {
+  if (readings.includes(next.screen)) return [route, back, studying].find(isPractising) ?? null;
+  return next.screen === 'background' || hasRun(next) ? studying : null;
+}
+
 /** A place keeps its way back. A cover leads back to the last screen that was not a cover, and what Practise links to leads back there. */
-function wayBackFrom(next: Route, { route, back }: Whereabouts): Route | null {
+function wayBackFrom(next: Route, { route, back, studying }: Whereabouts): Route | null {
   if (placeOf(next) === placeOf(route)) return back;
-  if (readings.includes(next.screen)) return [route, back].find(isPractising) ?? null;
+  if (readings.includes(next.screen)) return studying;
   if (factsOf(next).frame !== 'cover' || factsOf(route).isPassing) return null;
   if (factsOf(route).frame !== 'cover') return route;
   // One cover can name another as its way back, which must then not lead to itself.

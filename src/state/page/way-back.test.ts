@@ -70,6 +70,14 @@ it.each([
   expect([back, sectionAt(route, back)]).toEqual([routeAt(wanted), section]);
 });
 
+it('a lesson still leads back to the round after detours to its key points', () => {
+  const page = createPage(playerOf(text));
+  for (const address of ['#round=practice', '#lesson=locks']) page.getState().navigate(routeAt(address));
+  for (const address of ['#revise=all&lesson=locks', '#question=who-leads']) followTo(page, routeAt(address));
+  page.getState().navigate(routeAt('#lesson=locks'));
+  expect(page.getState().where.back).toEqual(routeAt('#round=practice'));
+});
+
 it('a related card leads back to the round that has linked to it', () => {
   const page = createPage(playerOf(text));
   page.getState().navigate(routeAt('#round=practice'));
