@@ -103,9 +103,12 @@ test('reading an answer is not scored, a mistake comes into the key points, and 
   const inFourDays = new Date(Date.now() + 4 * 86_400_000).toISOString().slice(0, 10);
   await page.getByTestId('study-interview').click();
   await page.getByLabel('My interview is on').fill(inFourDays);
-  await expect(page.getByTestId('study-plan').locator('details:not(:last-child) li')).toHaveCount(
-    await page.locator('.study-entry').count(),
-  );
+  const plan = page.getByTestId('study-plan');
+  await expect(plan.locator('summary').last()).toContainText(`review ${await page.locator('.study-entry').count()}`);
+  await plan.locator('summary').first().click();
+  await page.getByLabel('My interview is on').fill('2020-01-01');
+  await expect(page.getByRole('alert').filter({ hasText: 'That date is past' })).toBeVisible();
+  await expect(plan.getByRole('listitem').first()).toBeVisible();
   expect(await violationsIn(page)).toEqual([]);
   await page.keyboard.press('Escape');
   await askQuestion(page, 'who-leads');

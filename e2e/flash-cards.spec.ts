@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { askQuestion } from '../scripts/ask-question';
 import { expect, test } from './test';
 
-test('a missed flash card is due at the next visit, and the deck for Anki has it', async ({ page }) => {
+test('a missed flash card is due on the next day, and the deck for Anki has it', async ({ page }) => {
   await page.goto('/#practise=all');
   const entry = page.getByTestId('question-network-splits.what-cap-says');
   await askQuestion(page, 'network-splits.what-cap-says');
@@ -11,6 +11,7 @@ test('a missed flash card is due at the next visit, and the deck for Anki has it
   await page.getByTestId('open-study').click();
   await expect(entry).toHaveAttribute('data-mark', 'understood');
 
+  await page.clock.setFixedTime(Date.now() + 25 * 3_600_000);
   await page.goto('/');
   await page.getByTitle('One question is due').click();
   const download = page.waitForEvent('download');

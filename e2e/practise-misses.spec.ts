@@ -11,5 +11,5 @@ test('a screen of the course can start a round', async ({ page }) => {
   };
   await page.goto(`/#misses=${packMisses([miss])}`);
   await page.getByTestId('class-practise').click();
-  await expect(page).toHaveURL(/#practise/);
+  await expect(page).toHaveURL(/#round=practice/);
 });

@@ -56,7 +56,7 @@ for (const [way, phone] of Object.entries({ upright, sideways }))
       await page.getByRole('button', { name: 'Back to Practise' }).click();
       const entry = page.getByTestId('question-who-leads');
       await questionRow(page, 'who-leads');
-      await expect(entry).toContainText('due now');
+      await expect(entry).toContainText('due tomorrow');
       expect(await violationsIn(page)).toEqual([]);
       // A browser under test does not grant persistent storage.
       await expect(page.getByTestId('study-storage')).toContainText('can delete it');
@@ -196,7 +196,7 @@ test.describe(() => {
   });
 });
 
-test('a right prediction counts only with its key points', async ({ page }) => {
+test('a right prediction is a miss only if the user opens its key points and cannot say them', async ({ page }) => {
   await page.addInitScript(() => Object.assign(Math, { random: () => 1.5e-6 }));
   const predict = async () => {
     await page.getByTestId('points-who-leads').getByRole('button', { name: 'Ask me' }).click();
@@ -209,6 +209,12 @@ test('a right prediction counts only with its key points', async ({ page }) => {
   await expect(headline(page)).toHaveText(/^You are learning one more\./);
   await page.reload();
   await expect(headline(page)).toHaveText('Nothing is due. 42 questions are left to learn.');
+  await page.goto('/#revise=missed');
+  await expect(page.getByText('Nothing here.')).toBeVisible();
+
+  await page.goto('/#question=who-leads');
+  await predict();
+  for (const step of ['points', 'next']) await page.getByTestId(`study-${step}`).click();
   await page.goto('/#revise=missed');
   await expect(page.getByTestId('points-who-leads')).toContainText('cannot say it yet');
 

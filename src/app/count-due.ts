@@ -1,11 +1,14 @@
 import outline from 'virtual:built/outline';
 import * as v from 'valibot';
-import { progressSchema } from '../features/practice/model/progress';
-import { dueOf } from '../features/practice/model/schedule';
+import { planOf } from '../features/practice/model/plan';
+import { noProgress, progressSchema, shownOf, shownSchema } from '../features/practice/model/progress';
+import { calendarAt } from '../features/practice/ui/calendar-at';
 
-/** How many questions and flash cards are due, by the stored progress. */
-export function countDue(stored: string): number {
-  const read = v.safeParse(v.pipe(v.string(), v.parseJson(), progressSchema), stored);
-  const ids = [...outline.questions.map(({ id }) => id), ...outline.cardIds];
-  return read.success ? dueOf(read.output, ids, Date.now()).length : 0;
+/** How many questions and flash cards are left to review today, by the stored texts of the progress. */
+export function countDue(stored: Readonly<Record<'progress' | 'shown', string | null>>): number {
+  const read = v.safeParse(v.pipe(v.string(), v.parseJson(), progressSchema), stored.progress);
+  const shown = v.safeParse(v.pipe(v.string(), v.parseJson(), shownSchema), stored.shown);
+  const known = read.success ? read.output : noProgress;
+  const progress = { ...known, ...shownOf(known, { shown: shown.success ? shown.output : [] }) };
+  return planOf({ subjects: outline.subjects, progress, calendar: calendarAt(Date.now()) }).open.reviews.length;
 }

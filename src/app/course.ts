@@ -39,7 +39,7 @@ function newCourse(main: PageStore): Course {
   return {
     lessons,
     questions: outline.questions,
-    cardIds: outline.cardIds,
+    subjects: outline.subjects,
     strips: outline.strips,
     offers,
     figures: builtFigures(main),

@@ -19,7 +19,8 @@ export async function startRound(page: PageStore, practised: Practised): Promise
     navigate(where.route, { back: where.back });
     return currentState(page).tell(missingNotice);
   }
-  const [study, { practiseLesson, practiseOne }] = loaded;
+  const [study, { practiseLesson, practiseOne, practiseThese }] = loaded;
   if ('question' in practised) practiseOne(study, practised.question);
+  else if ('questions' in practised) practiseThese(study, practised.questions);
   else practiseLesson(study, practised.lesson);
 }

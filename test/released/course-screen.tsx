@@ -21,6 +21,7 @@ import { LectureEditor } from '../../src/features/lecture/ui/lecture-editor';
 import { readLectureFile } from '../../src/features/lecture/ui/lecture-file';
 import { createLectureStore } from '../../src/features/lecture/ui/lecture-store';
 import { DeskContext } from '../../src/features/lecture/ui/use-desk';
+import { subjectsOf } from '../../src/features/practice/model/subjects';
 import { routeAt } from '../../src/state/page/routes';
 import { PageProvider } from '../../src/state/page/use-page';
 import { markupOf, withCurrentState } from './rendered';
@@ -40,7 +41,7 @@ export async function courseScreen({ kind, link, stored, file }, folder) {
   const desk = await deskOver(stored, main);
   if (isProgressFile) main.getState().navigate(routeAt('#course'));
   else if (file) await openLecture(desk, fileAt(join(folder, file)));
-  const course = { ...study, cardIds: study.cards.map(({ id }) => id), strips: {}, offers: [], rulesToWrite: [] };
+  const course = { ...study, subjects: subjectsOf(study), strips: {}, offers: [], rulesToWrite: [] };
   const { route } = main.getState().where;
   const Screen = screens[route.screen];
   return markupOf(

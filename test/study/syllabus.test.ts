@@ -7,9 +7,8 @@ import { ankiDeck } from '../../src/features/practice/model/anki-deck';
 import { chosenOf, nextRound } from '../../src/features/practice/model/next-round';
 import { changeIn } from '../../src/features/practice/model/outlook';
 import { planOf } from '../../src/features/practice/model/plan';
-import { day, joined, levelOf, noProgress } from '../../src/features/practice/model/progress';
+import { attemptsAt, day, joined, levelOf, markOf, noProgress } from '../../src/features/practice/model/progress';
 import { questionOf } from '../../src/features/practice/model/round';
-import { dueOf, standingOf } from '../../src/features/practice/model/schedule';
 import { idsOf, keyPointsIn, subjectsOf } from '../../src/features/practice/model/subjects';
 import { learnerOf } from '../../src/features/practice/ui/learner';
 import {
@@ -27,7 +26,11 @@ const { questions } = library;
 const cards = lessons.flatMap(flashCardsOf);
 const subjects = subjectsOf({ questions, cards, lessons });
 const dated = { ...noProgress, interviewAt: 4 * day };
-const planned = (scope) => planOf({ ...dated, scope }, subjects, { today: 0, offset: 0 }).flatMap(({ fresh }) => fresh);
+const calendar = { today: 0, dayOf: (at) => Math.floor(at / day) };
+function planned(scope) {
+  const plan = planOf({ progress: { ...dated, scope }, subjects, calendar });
+  return [plan.today, ...plan.laterDays()].flatMap(({ fresh }) => fresh);
+}
 
 describe('practice', () => {
   it('plans every key point of every lesson', () => {
@@ -88,8 +91,8 @@ describe('practice', () => {
     const say = (said) => {
       tickPoints(store, 'practice', store.getState().rounds.practice, said);
       finishCard(study, 'practice', 5);
-      const { progress } = store.getState();
-      return [standingOf(progress, id).mark, dueOf(progress, idsOf(subjects), study.now())];
+      const { progress, rounds } = store.getState();
+      return [markOf(attemptsAt(progress, id)), rounds.practice.items.slice(rounds.practice.position).map(questionOf)];
     };
     beginPractice(study, [id]);
     expect(say([0, 1, 2])).toEqual(['understood', [id]]);
@@ -132,7 +135,7 @@ describe('practice', () => {
     const [one, other] = [studyTab(local).store, studyTab(local).store];
     const scope = { leftOut: ['basics', 'commit', 'zookeeper', 'using-zookeeper'], isAll: false };
     record(other, { question: 'who-leads', seed: 1, at: 1, isRight: false, said: 0 });
-    one.setState({ progress: { ...dated, scope } });
+    one.setState({ progress: { ...dated, interviewAt: day, scope } });
     const { store } = studyTab(local);
     expect(joined(store.getState().progress, noProgress).scope).toEqual(scope);
     const round = nextRound(learnerOf({ store, questions, cards, lessons, now: () => 2 })).questions;

@@ -27,7 +27,7 @@ export type SearchFiles = Readonly<
     Record<'terms-latin' | 'terms-han', PackedTerms>
 >;
 
-interface Outline extends Pick<Course, 'questions' | 'cardIds' | 'strips'> {
+interface Outline extends Pick<Course, 'questions' | 'subjects' | 'strips'> {
   /** In their order. */
   readonly lessons: readonly LessonHead[];
 }

@@ -11,6 +11,7 @@ import type { Background } from '../../engine/questions/background';
 import { type Question, textsOf } from '../../engine/questions/question';
 import type { ScenarioSource } from '../../engine/runs/registry';
 import type { LinkGroup, LinkText } from '../../features/course/ui/use-course';
+import { subjectsOf } from '../../features/practice/model/subjects';
 import type { Library } from '../../features/search/model/library';
 import type { Strip } from '../../ui/views/time/strip';
 import { protocolsOf } from '../protocols-of';
@@ -42,7 +43,7 @@ export function courseFiles(library: Library, homes: ReadonlyMap<string, string>
     outline: {
       lessons: lessons.map(({ stops: _stops, sources: _sources, ...head }) => head),
       questions: questions.map(({ id, edition }) => ({ id, edition })),
-      cardIds: cards.map(({ id }) => id),
+      subjects: subjectsOf({ questions, cards, lessons }).map(({ id, part, rank }) => ({ id, part, rank })),
       strips: Object.fromEntries(parts.map((part) => [part, stripOfPart(part, library)])),
     },
   };

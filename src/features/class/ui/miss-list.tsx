@@ -14,7 +14,9 @@ interface MissListProps {
 export function MissList({ misses, course }: MissListProps): JSX.Element {
   const t = useWords();
   const practise = usePractise();
-  const isPractised = course?.questions.some(({ id }) => misses.some(({ practice }) => practice.includes(id)));
+  const questions = (course?.questions ?? [])
+    .map(({ id }) => id)
+    .filter((id) => misses.some(({ practice }) => practice.includes(id)));
   return (
     <>
       {misses.length === 0 && <p>{t('class.misses.none')}</p>}
@@ -33,10 +35,10 @@ export function MissList({ misses, course }: MissListProps): JSX.Element {
           </p>
         </section>
       ))}
-      {isPractised && (
+      {questions.length > 0 && (
         <p className="class-buttons">
           {t('class.misses.listed')}
-          <Button kind="primary" data-testid="class-practise" onClick={() => practise({ lesson: null })}>
+          <Button kind="primary" data-testid="class-practise" onClick={() => practise({ questions })}>
             {t('class.misses.practise')}
           </Button>
         </p>

@@ -3,7 +3,7 @@ import { joined } from '../../practice/model/progress';
 import { seenToday } from '../../practice/model/task';
 import type { Miss } from '../model/misses';
 
-/** Makes the questions of these misses due. The same miss counts once, however often it arrives. */
+/** Records these misses, so that their questions return. The same miss counts once, however often it arrives. */
 export function practiseLater(misses: readonly Miss[], { store, questions }: Course): void {
   const { progress } = store.getState();
   const attempts = misses

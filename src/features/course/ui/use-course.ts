@@ -16,6 +16,7 @@ import type { Clock } from '../../../state/player/playback/playback';
 import { useWhenLoaded } from '../../../ui/late/use-when-loaded';
 import type { Strip } from '../../../ui/views/time/strip';
 import type { Progress } from '../../practice/model/progress';
+import type { SubjectHead } from '../../practice/model/subjects';
 import type { BuiltFigures } from '../../practice/ui/figure/built-figure';
 import type { StudyStore } from '../../practice/ui/study-store';
 
@@ -26,8 +27,11 @@ export interface LessonOffer {
   open(page: PageStore): void;
 }
 
-/** One question, or those of a lesson. Null means those that are due, of all lessons. */
-export type Practised = { readonly question: string } | { readonly lesson: string | null };
+/** One question, several, or those of a lesson. */
+export type Practised =
+  | { readonly question: string }
+  | { readonly questions: readonly string[] }
+  | { readonly lesson: string };
 
 export interface LinkText {
   readonly id: string;
@@ -57,7 +61,8 @@ export interface Course {
   readonly lessons: readonly ListedLesson[];
   /** What the progress needs to know of each shipped question. */
   readonly questions: readonly Pick<Question, 'id' | 'edition'>[];
-  readonly cardIds: readonly string[];
+  /** The questions and flash cards, for the count of those that are due. */
+  readonly subjects: readonly SubjectHead[];
   /** The picture of each part. */
   readonly strips: Readonly<Record<string, Strip | null>>;
   readonly figures: BuiltFigures;

@@ -1,27 +1,21 @@
 import { listedIn } from '../../../engine/lessons/contents';
-import type { LessonHead } from '../../../engine/lessons/lesson';
-import { type Calendar, inTopics, openToday, planOf } from './plan';
+import { interviewDayOf } from './calendar';
+import { inTopics, type PlanInputs, questionsIn, type StudyPlan } from './plan';
 import { type Progress, roundLength, scopeOf } from './progress';
-import { isFinished, questionOf, type Round } from './round';
-import { dueOf, roundOf } from './schedule';
+import { hasAnswers, isFinished, questionOf, type Round } from './round';
+import { answersIn } from './schedule';
 import { idsOf, inStudyOrder, type Subject, type Syllabus } from './subjects';
 
-/** What a tab lists. An address or a lesson can change it, so it is not part of the progress, which has the plan. */
-export interface Listing {
-  readonly list: 'first' | 'all';
-  /** The lesson to which the long list is limited. Earlier versions could also store a part of the course. */
-  readonly topic: string | null;
-}
+/** The frequent questions or all. An address can change what a tab lists, so it is not part of the progress, which has the plan. */
+export type QuestionListName = 'first' | 'all';
 
 /** Everything that decides what a user should practise now. */
-export interface Learner extends Listing, Pick<Syllabus, 'questions' | 'lessons'> {
-  /** All of them, in the order of the course. */
+export interface Learner extends PlanInputs, Pick<Syllabus, 'questions' | 'lessons'> {
   readonly subjects: readonly Subject[];
-  readonly progress: Progress;
+  readonly list: QuestionListName;
   /** The last round of practice. */
   readonly round: Round | undefined;
-  readonly now: number;
-  readonly calendar: Calendar;
+  readonly plan: StudyPlan;
 }
 
 export interface NextRound {
@@ -32,65 +26,65 @@ export interface NextRound {
 }
 
 /** The list that the user has last chosen in the menu. */
-export const storedListing = (progress: Progress): Listing => ({
-  list: scopeOf(progress).isAll ? 'all' : 'first',
-  topic: null,
-});
+export const storedList = (progress: Progress): QuestionListName => (scopeOf(progress).isAll ? 'all' : 'first');
 
-/** Empty unless the list is limited to a lesson or a part. */
-export const topicLessons = ({ list, topic, lessons }: Learner): readonly LessonHead[] =>
-  list === 'all' && topic !== null ? lessons.filter(({ id, part }) => id === topic || part === topic) : [];
+/** The subjects of the list: the frequent ones or all, in the chosen topics. */
+export const chosenOf = ({ list, subjects, progress }: Learner): readonly Subject[] =>
+  inTopics(progress, subjects).filter(({ isFrequent }) => isFrequent || list === 'all');
 
-/** The subjects of the list: those of its lesson, or else the frequent ones or all in the chosen topics. */
-export function chosenOf(learner: Learner): readonly Subject[] {
-  const { list, questions, lessons, subjects, progress } = learner;
-  const own = topicLessons(learner);
-  if (own.length === 0) return inTopics(progress, subjects).filter(({ isFrequent }) => isFrequent || list === 'all');
-  const listed = idsOf(own.flatMap((each) => listedIn(each, 'question', questions, lessons)));
-  return subjects.filter(({ id, lesson }) => listed.includes(id) || (lesson && own.includes(lesson)));
-}
+/** The subjects of the list that the user has never seen, the most often asked first. */
+export const unseenOf = (learner: Learner): readonly string[] =>
+  idsOf(inStudyOrder(chosenOf(learner))).filter((id) => !learner.plan.dueDays.has(id));
 
-/** The subjects that a round can review. A rare question that the user has met elsewhere also comes back with the frequent ones. */
-export const reviewedOf = (learner: Learner): readonly Subject[] =>
-  topicLessons(learner).length > 0 ? chosenOf(learner) : inTopics(learner.progress, learner.subjects);
+/** Reviews leave this many places of a round to new questions. Otherwise a user who keeps missing them would never get further. */
+const placesForNew = 2;
 
-/** What is due, then what the plan has for today, then new subjects. After a lesson or the frequent ones come the others. */
+/** What is open today. Without an interview, or once the day is done, the list supplies the new questions, and then the rare ones do. */
 export function nextRound(learner: Learner): NextRound {
-  const chosen = candidatesOf(learner).slice(0, roundLength);
-  if (chosen.length > 0)
-    return { questions: idsOf(learner.subjects).filter((id) => chosen.includes(id)), isBeyond: false };
-  const hasTopic = topicLessons(learner).length > 0;
-  if (!hasTopic && learner.list === 'all') return { questions: [], isBeyond: false };
-  const wider: Listing = hasTopic ? storedListing(learner.progress) : { list: 'all', topic: null };
-  return { questions: nextRound({ ...learner, ...wider }).questions, isBeyond: true };
+  const { plan, progress, calendar, subjects } = learner;
+  const { fresh, reviews } = plan.open;
+  const followsPlan = interviewDayOf(progress, calendar) !== null && questionsIn(plan.open).length > 0;
+  const listed = followsPlan ? fresh : unseenOf(learner);
+  const isBeyond = listed.length + reviews.length === 0;
+  const unseen = isBeyond ? unseenOf({ ...learner, list: 'all' }) : listed;
+  const reviewed = reviews.slice(0, roundLength - Math.min(placesForNew, unseen.length));
+  const chosen = [...reviewed, ...unseen].slice(0, roundLength);
+  return { questions: idsOf(subjects).filter((id) => chosen.includes(id)), isBeyond: isBeyond && chosen.length > 0 };
 }
 
-/** The most urgent comes first. A list of one lesson comes before the plan, but does not repeat its round while a plan waits. */
-function candidatesOf(learner: Learner): readonly string[] {
-  const { progress, subjects, round, now, calendar } = learner;
-  const hasTopic = topicLessons(learner).length > 0;
-  const plan = planOf(progress, subjects, calendar);
-  const planned = hasTopic ? [] : openToday(plan, progress, calendar);
-  const urgent = [...dueOf(progress, idsOf(reviewedOf(learner)), now), ...planned];
-  const listed = idsOf(inStudyOrder(chosenOf(learner)));
-  const asked = round?.items.filter(({ result }) => result && result.at >= calendar.today).map(questionOf) ?? [];
-  // The questions of the last round wait while there are others. But the plan does not leave today's work for tomorrow's.
-  const isOther = (id: string): boolean => !asked.includes(id);
-  const today = plan.length > 0 && !hasTopic && !urgent.some(isOther) ? urgent : urgent.filter(isOther);
-  const others = [...today, ...roundOf(progress, listed.filter(isOther), now)];
-  const canWait = others.length > 0 || (hasTopic && plan.length > 0);
-  return [...new Set(canWait ? others : [...urgent, ...roundOf(progress, listed, now)])];
+/** The questions and flash cards of a lesson that have no answer today. If all have one, the user wants them again. */
+export function lessonRound(
+  { questions, lessons, subjects, progress, calendar }: Learner,
+  id: string,
+): readonly string[] {
+  const listed = idsOf(
+    lessons.flatMap((each) => (each.id === id ? listedIn(each, 'question', questions, lessons) : [])),
+  );
+  const own = idsOf(subjects.filter((subject) => listed.includes(subject.id) || subject.lesson?.id === id));
+  const todays = answersIn(progress, calendar).filter(({ day }) => day === calendar.today);
+  const open = own.filter((each) => !todays.some(({ question }) => question === each));
+  return open.length > 0 ? open : own;
 }
 
 /**
- * The round of practice that has not ended, unless the user has chosen other topics since, or has only opened one question. An extra
- * question that the user has only looked at does not stay in it.
+ * The round of practice that the user has begun and not ended, unless they have only opened one question. Each day begins with its own
+ * list. An extra question that the user has only looked at does not stay in the round.
  */
-export function roundToContinue(learner: Learner): Round | undefined {
-  const { round } = learner;
+export function unfinishedRound({ round, calendar }: Learner): Round | undefined {
   if (round === undefined || isFinished(round)) return undefined;
   const items = round.items.filter(({ isPicked, given, result }) => !isPicked || result !== null || given.length > 0);
-  const ids = idsOf(reviewedOf(learner));
-  const fits = items.slice(round.position).every((item) => item.isPicked || ids.includes(questionOf(item)));
-  return fits && (items.length > 1 || items[0]?.result) ? { ...round, items } : undefined;
+  const days = items.flatMap(({ result }) => (result ? calendar.dayOf(result.at) : []));
+  const isGoingOn =
+    days.length > 0
+      ? Math.max(...days) >= calendar.today
+      : items.length > 1 && (hasAnswers(round) || items.some(({ said }) => said !== undefined));
+  return isGoingOn ? { ...round, items } : undefined;
+}
+
+/** The unfinished round, unless the user has left out its topics. */
+export function roundToContinue(learner: Learner): Round | undefined {
+  const round = unfinishedRound(learner);
+  const ids = idsOf(inTopics(learner.progress, learner.subjects));
+  const fits = round?.items.slice(round.position).every((item) => item.isPicked || ids.includes(questionOf(item)));
+  return fits ? round : undefined;
 }

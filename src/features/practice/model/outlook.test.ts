@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { nextRound } from './next-round';
 import { changeIn, outlookOf } from './outlook';
+import { planOf } from './plan';
 import { day, noProgress, withShown } from './progress';
 import { itemFor } from './round';
 
@@ -11,7 +12,8 @@ const frequent = 'lkjihgfedcba';
 const subjects = [...'abcdefghijklxy'].map((id) => ({
   id,
   source: { first: frequent.indexOf(id) + 1 || null },
-  lesson: { part: id < 'g' ? 'paxos' : 'raft' },
+  part: id < 'g' ? 'paxos' : 'raft',
+  rank: frequent.indexOf(id) + 1 || null,
   isFrequent: frequent.includes(id),
 }));
 const answers = (ids, days, isRight = true) =>
@@ -21,46 +23,31 @@ const roundOf = (ids, days) => ({
   items: [...ids].map((id) => ({ ...itemFor(`${id}/1`), result: { at: noon(days) - 1000, isRight: true } })),
   position: ids.length,
 });
-const learnerOn = (days, progress, more) => ({
-  subjects,
-  questions: [],
-  lessons: [],
-  list: 'first',
-  topic: null,
-  progress: { ...noProgress, ...progress },
-  now: noon(days),
-  calendar: { today: noon(days) - day / 2, offset: 0 },
-  ...more,
-});
+const dayOf = (at) => Math.floor(at / day);
+function learnerOn(days, progress) {
+  const inputs = { subjects, progress: { ...noProgress, ...progress }, calendar: { today: dayOf(noon(days)), dayOf } };
+  return { ...inputs, list: 'first', plan: planOf(inputs) };
+}
 const home = (...given) => [outlookOf(learnerOn(...given)), nextRound(learnerOn(...given)).questions.join('')];
 
 describe('with an interview in three days', () => {
-  const planned = (days, attempts, more) => home(days, { interviewAt: interviewIn(3), attempts }, more);
+  const planned = (days, attempts) => home(days, { interviewAt: interviewIn(3), attempts });
   const today = (fresh, repeated) => ({ kind: 'today', fresh, repeated });
   const firstDay = answers('ghijkl', 0);
 
   it('the first day has half of the questions, and asks the five most frequent in the order of the course', () =>
     expect(planned(0, [])).toEqual([today(6, 0), 'hijkl']));
 
-  it('a missed or shown question is still left, but no longer new', () => {
+  it('a missed or shown question is done for today', () => {
     const progress = { interviewAt: interviewIn(3), attempts: [...answers('l', 0), ...answers('k', 0, false)] };
-    expect(home(0, withShown(progress, 'j', noon(0)))[0]).toEqual(today(3, 2));
+    expect(home(0, withShown(progress, 'j', noon(0)))[0]).toEqual(today(3, 0));
   });
 
-  it('the last questions of today do not wait for those of tomorrow', () => {
-    const attempts = [...answers('hijkl', 0), ...answers('g', 0, false)];
-    expect(planned(0, attempts, { round: roundOf('g', 0) })).toEqual([today(0, 1), 'cdefg']);
-  });
-
-  it('the plan goes on after the round of a lesson', () => {
-    const lessons = [{ id: 'synod', deeper: [{ kind: 'question', id: 'a' }] }];
-    const lesson = { lessons, questions: [{ id: 'a' }], list: 'all', topic: 'synod' };
-    const next = (round) => planned(0, answers('a', 0, false), { ...lesson, round })[1];
-    expect([next(undefined), next(roundOf('a', 0))]).toEqual(['a', 'hijkl']);
-  });
+  it('the last round of a day has only what is left', () =>
+    expect(planned(0, answers('hijkl', 0))).toEqual([today(1, 0), 'g']));
 
   it('a finished day says to come back tomorrow', () =>
-    expect(planned(0, firstDay)[0]).toEqual({ kind: 'done', backAt: noon(0) + day }));
+    expect(planned(0, firstDay)[0]).toEqual({ kind: 'done', backOn: dayOf(noon(1)) }));
 
   it('the second day has the other half', () => expect(planned(1, firstDay)).toEqual([today(6, 0), 'bcdef']));
 
@@ -70,7 +57,7 @@ describe('with an interview in three days', () => {
     expect(planned(2, firstDay)[0]).toEqual(today(6, 6)));
 
   it('the day itself does not ask the user to come back', () =>
-    expect(planned(3, answers(frequent, 3))[0]).toEqual({ kind: 'done', backAt: null }));
+    expect(planned(3, answers(frequent, 3))[0]).toEqual({ kind: 'done', backOn: null }));
 
   it('the day after it has only what is due', () => expect(planned(4, firstDay)[0]).toEqual({ kind: 'due', count: 6 }));
 });
@@ -85,11 +72,11 @@ describe('without a date', () => {
     expect(home(0, { scope: { leftOut: ['raft'], isAll: false } })[1]).toBe('bcdef'));
 
   it('a rare question that is due comes with the frequent ones', () =>
-    expect(home(0, { attempts: answers('x', 0, false) })).toEqual([{ kind: 'due', count: 1 }, 'ijklx']));
+    expect(home(1, { attempts: answers('x', 0, false) })).toEqual([{ kind: 'due', count: 1 }, 'ijklx']));
 
-  it('the misses of a round wait while there are others, but not until the next day', () => {
-    const next = (days) => home(days, { attempts: answers('kl', 0, false) }, { round: roundOf('kl', 0) })[1];
-    expect([next(0), next(1)]).toEqual(['fghij', 'hijkl']);
+  it('misses wait for the next day, and then leave room for new questions', () => {
+    const next = (days) => home(days, { attempts: answers('hijkl', 0, false) })[1];
+    expect([next(0), next(1)]).toEqual(['cdefg', 'fghij']);
   });
 
   it('what is left to learn counts if nothing is due', () =>
@@ -102,10 +89,7 @@ describe('without a date', () => {
     }));
 
   it('there is no round once everything is learned, but a time to come back', () =>
-    expect(home(0, { attempts: answers(`${frequent}xy`, 0) })).toEqual([
-      { kind: 'done', backAt: noon(0) - 1000 + 3 * day },
-      '',
-    ]));
+    expect(home(0, { attempts: answers(`${frequent}xy`, 0) })).toEqual([{ kind: 'done', backOn: dayOf(noon(3)) }, '']));
 });
 
 it.each([

@@ -1,64 +1,90 @@
 import { describe, expect, it } from 'vitest';
-import { openToday, planOf } from './plan';
-import { day, noProgress } from './progress';
+import { planOf } from './plan';
+import { day, noProgress, withShown } from './progress';
 
-const today = 20_000 * day;
-const right = (question, at) => ({ question, seed: 1, at, isRight: true, said: 0 });
+const today = 20_000;
+const calendar = { today, dayOf: (at) => Math.floor(at / day) };
+const noon = (days) => (today + days + 0.5) * day;
+const answer = (question, days, more) => ({
+  question,
+  seed: 1,
+  at: noon(days),
+  isRight: true,
+  said: 4,
+  points: 4,
+  ...more,
+});
+const wrong = { isRight: false, said: 0 };
 const ranked = 'axbcyd';
-const topic = (part, ids) =>
-  [...ids].map((id) => ({
-    id,
-    source: { first: ranked.indexOf(id) + 1 || null },
-    lesson: { part },
-    isFrequent: ranked.includes(id),
-  }));
+const topic = (part, ids) => [...ids].map((id) => ({ id, part, rank: ranked.indexOf(id) + 1 || null }));
 const subjects = [...topic('paxos', 'abcd'), ...topic('raft', 'xyz')];
-const progressOf = (days, more) => ({ ...noProgress, interviewAt: today + days * day, ...more });
-const planned = (days, more = {}, offset = 0) =>
-  planOf(progressOf(days, more), subjects, { today: today - offset, offset }).map(
-    ({ day, fresh, revised }) => `${day} ${fresh.join('')}/${revised.join('')}`,
-  );
+const planFor = (days, more, all = subjects) =>
+  planOf({
+    subjects: all,
+    calendar,
+    progress: { ...noProgress, interviewAt: days === null ? null : (today + days) * day, ...more },
+  });
+const shown = ({ day, fresh, reviews }) => `${day - today} ${fresh.join('')}/${reviews.join('')}`;
+const planned = (...given) => [planFor(...given).open, ...planFor(...given).laterDays()].map(shown);
+const all = { leftOut: [], isAll: true };
 
 describe('the plan for an interview', () => {
-  it('follows the ranks and revises on the last day, in every time zone', () => {
-    for (const hours of [-11, 0, 8, 14])
-      expect(planned(3, {}, hours * 3_600_000)).toEqual(['0 axb/', '1 cyd/', '2 /axbcyd']);
+  it('follows the ranks, and reviews the frequent questions on the last day', () =>
+    expect(planned(3)).toEqual(['0 axb/', '1 cyd/', '2 /abcdxy']));
+
+  it('mixes the topics of what has no rank, after the frequent ones', () =>
+    expect(planned(0, { scope: all }, [...topic('paxos', 'efghd'), ...topic('raft', 'vwx')])).toEqual(['0 xdevfgwh/']));
+
+  it('has only the chosen topics, and no empty day', () =>
+    expect(planned(9, { scope: { leftOut: ['paxos'], isAll: false }, attempts: [answer('a', -1, wrong)] })).toEqual([
+      '0 x/',
+      '1 y/',
+      '3 /x',
+      '4 /y',
+      '8 /xy',
+    ]));
+
+  it('has everything today on the day itself, and no new question afterwards', () =>
+    expect([planned(0), planned(-1)]).toEqual([['0 axbcyd/'], ['0 /']]));
+
+  it('reviews a rare question on the last day only if the user cannot explain it, or it would be due at the interview', () => {
+    const dueIn = (days, more) =>
+      planFor(days, { attempts: [answer('z', -9), answer('z', -6), answer('z', 0, more)] }).dueDays.get('z') - today;
+    const usual = dueIn(null);
+    expect([dueIn(3), dueIn(usual), dueIn(3, { said: 0, points: undefined })]).toEqual([usual, usual - 1, 2]);
   });
 
-  it('mixes the topics of what has no rank, after the frequent ones', () => {
-    const all = [...topic('paxos', 'efghd'), ...topic('raft', 'vwx')];
-    const [{ fresh }] = planOf(progressOf(0, { scope: { leftOut: [], isAll: true } }), all, { today, offset: 0 });
-    expect(fresh.join('')).toBe('xdevfgwh');
+  it('looks only a year ahead', () =>
+    expect([...planFor(90_000).laterDays()].at(-1).day - today).toBeLessThanOrEqual(366));
+});
+
+describe('a question', () => {
+  const waitAfter = (...attempts) => planFor(null, { attempts }).dueDays.get('a') - calendar.dayOf(attempts.at(-1).at);
+
+  it('waits longer after each success, and less long without an explanation', () => {
+    const once = waitAfter(answer('a', -3));
+    expect(waitAfter(answer('a', -3), answer('a', 0))).toBeGreaterThan(2 * once);
+    expect(waitAfter(answer('a', 0, { said: 0, points: undefined }))).toBeLessThan(once);
   });
 
-  it('has only the chosen topics, and no empty day', () => {
-    expect(planned(30, { scope: { leftOut: ['paxos'], isAll: true } })).toEqual(['0 x/', '1 y/', '2 z/', '29 /xyz']);
-    expect(planned(30, { scope: { leftOut: ['paxos', 'raft'], isAll: true } })).toEqual([]);
+  it('returns on the day after a miss, even if its repeat was right', () =>
+    expect([waitAfter(answer('a', 0, wrong), answer('a', 0.1)), waitAfter(answer('a', 0, { said: 2 }))]).toEqual([
+      1, 1,
+    ]));
+
+  it('is not asked sooner for an interview that is over', () => {
+    const attempts = [answer('a', -9), answer('a', -6)];
+    expect(planFor(-1, { attempts }).dueDays).toEqual(planFor(null, { attempts }).dueDays);
   });
 
-  it('has everything today on the day itself, and nothing afterwards', () =>
-    expect([planned(0), planned(-1)]).toEqual([['0 axbcyd/'], []]));
-
-  it('only revises what the user knew before today, the weakest first', () => {
-    const attempts = [
-      { ...right('a', 1), said: 4 },
-      right('b', 2),
-      { ...right('c', 3), isRight: false },
-      right('c', 4),
-      right('d', today + 1),
-    ];
-    expect(planned(1, { attempts })).toEqual(['0 xyd/cba']);
+  it('that was shown returns on the next day, and showing it again completes it', () => {
+    const once = withShown(noProgress, 'a', noon(-1));
+    const { today: list, open } = planFor(null, withShown(once, 'a', noon(0)));
+    expect([planFor(null, once).open, list, open].map(shown)).toEqual(['0 /a', '0 /a', '0 /']);
   });
 
-  it('keeps what the user has predicted but cannot say yet', () => {
-    const unsaid = (at) => ({ attempts: [{ ...right('a', at), points: 4 }] });
-    expect(planned(1, unsaid(1))).toEqual(planned(1));
-    expect(openToday([{ day: 0, fresh: ['a'], revised: [] }], unsaid(today), { today })).toEqual(['a']);
-  });
-
-  it('counts a revision as done only after a right answer of today', () => {
-    const progress = progressOf(1, { attempts: [right('a', today - 1), right('b', today + 1)] });
-    const open = (day) => openToday([{ day, fresh: [], revised: ['a', 'b'] }], progress, { today });
-    expect([open(0), open(1)]).toEqual([['a'], []]);
-  });
+  it('comes first if it has been due the longest', () =>
+    expect(planned(null, { attempts: [answer('c', -5, wrong), answer('b', -4), answer('a', -3, wrong)] })[0]).toBe(
+      '0 /cab',
+    ));
 });

@@ -5,6 +5,7 @@ import {
   isMissed,
   joined,
   levelOf,
+  markOf,
   noProgress,
   type Progress,
   progressSchema,
@@ -14,7 +15,6 @@ import {
 } from './progress';
 import { readData } from './read-json';
 import { itemFor, type Round, slotsIn, withRepeat } from './round';
-import { roundOf, standingOf } from './schedule';
 
 const start = 20_000 * day;
 const attempt = (question: string, days: number, isRight = true, said = 4): Attempt => ({
@@ -25,32 +25,12 @@ const attempt = (question: string, days: number, isRight = true, said = 4): Atte
   said,
 });
 const progressOf = (...attempts: readonly Attempt[]): Progress => attempts.reduce(withAttempt, noProgress);
-const waitOf = (progress: Progress): number =>
-  ((standingOf(progress, 'a').dueAt ?? 0) - (progress.attempts.at(-1)?.at ?? 0)) / day;
 
 describe('progress', () => {
   it('marks a question by its last attempt', () => {
     const attempts = [attempt('a', 0, false), attempt('a', 1, true, 2), attempt('a', 2, true, 3)];
-    const marks = [0, 1, 2, 3].map((count) => standingOf(progressOf(...attempts.slice(0, count)), 'a').mark);
+    const marks = [0, 1, 2, 3].map((count) => markOf(attempts.slice(0, count)));
     expect(marks).toEqual(['unseen', 'understood', 'predicted', 'explained']);
-  });
-
-  it('asks again later after each success, sooner without an explanation, and at once after a miss', () => {
-    const once = waitOf(progressOf(attempt('a', 0)));
-    expect(waitOf(progressOf(attempt('a', 0), attempt('a', once)))).toBeGreaterThan(2 * once);
-    expect(waitOf(progressOf(attempt('a', 0, true, 0)))).toBeLessThan(once);
-    expect(waitOf(progressOf(attempt('a', 0), attempt('a', once, false)))).toBe(0);
-  });
-
-  it('asks again before an interview, but forgets one that is over', () => {
-    const known = progressOf(attempt('a', 0), attempt('a', 3), attempt('a', 20));
-    expect(waitOf({ ...known, interviewAt: start + 22 * day })).toBe(1);
-    expect(waitOf({ ...known, interviewAt: start + 10 * day })).toBeGreaterThan(20);
-  });
-
-  it('begins a round with what has been due the longest, then takes new questions', () => {
-    const progress = progressOf(attempt('b', 0), attempt('c', 1, false), attempt('d', 30));
-    expect(roundOf(progress, ['a', 'b', 'c', 'd', 'e'], start + 30 * day)).toEqual(['c', 'b', 'a', 'e']);
   });
 
   it('joins two devices without losing or doubling an attempt', () => {
@@ -72,7 +52,7 @@ describe('progress', () => {
 describe('saying it', () => {
   const offered = (days, isRight, said) => ({ ...attempt('a', days, isRight, said), points: 4 });
   // The user's day begins at noon in UTC.
-  const dayOf = (at) => (Math.round(at / day) - 0.5) * day;
+  const dayOf = (at) => Math.round(at / day);
 
   it.each([
     ['two of four points', [offered(0, true, 2)], true],
@@ -86,6 +66,34 @@ describe('saying it', () => {
   ])('decides the list of misses after %s', (_, attempts, isListed) =>
     expect(isMissed(progressOf(...attempts), 'a', dayOf)).toBe(isListed),
   );
+
+  const skipped = (days) => ({ ...attempt('a', days, true, 0), skipsPoints: true });
+
+  it.each([
+    ['is no miss', [skipped(0)], 'learning', false],
+    ['keeps the level', [offered(0, true, 4), skipped(1), skipped(2)], 'explained', false],
+    ['does not bring back a lost level', [offered(0, true, 4), offered(1, false, 0), skipped(2)], 'learning', false],
+    [
+      'counts by the ticks once they are open',
+      [offered(0, true, 4), skipped(1), offered(1, true, 0)],
+      'learning',
+      true,
+    ],
+    [
+      'keeps its meaning if an earlier version has stored it',
+      [offered(0, true, 4), offered(1, true, 0)],
+      'learning',
+      true,
+    ],
+  ])('a right answer without its key points %s', (_, attempts, level, isListed) => {
+    const progress = progressOf(...attempts);
+    expect([levelOf(progress, 'a'), isMissed(progress, 'a', dayOf)]).toEqual([level, isListed]);
+  });
+
+  it('keeps its ticks when it joins a copy from before the key points', () => {
+    const [early, ticked] = [progressOf(skipped(0)), progressOf(skipped(0), offered(0, true, 4))];
+    expect([joined(early, ticked), joined(ticked, early)]).toEqual([ticked, ticked]);
+  });
 
   it('survives a file, and a copy from an earlier version', () => {
     const progress = progressOf(offered(0, true, 1));
@@ -122,16 +130,19 @@ it('a round keeps its total when a question returns or the user picks another, b
 describe('a question that was only shown', () => {
   const shown = withShown(noProgress, 'a', 5);
 
-  it('is being learned, but has no mark and no due date', () => {
+  it('is being learned, but is no attempt', () => {
     expect([levelOf(shown, 'a'), levelOf(shown, 'b')]).toEqual(['learning', 'new']);
-    expect(standingOf(shown, 'a')).toEqual(standingOf(noProgress, 'a'));
+    expect(shown.attempts).toEqual([]);
     expect(levelOf(withShown(progressOf(attempt('a', 0)), 'a', start + day), 'a')).toBe('explained');
   });
 
-  it('survives a file, and joins that of another device with its first time', () => {
+  it('survives a file, and joins that of another device with all its times', () => {
     const read = readData(JSON.stringify(shown), progressSchema, 'progress').value;
     const other = withShown(withShown(noProgress, 'b', 7), 'a', 9);
-    const both = [...shown.shown, { question: 'b', at: 7 }];
+    const both = [
+      { question: 'a', at: 5, later: [9] },
+      { question: 'b', at: 7 },
+    ];
     expect([joined(read, other), joined(other, read), joined(read, read)].map((each) => each.shown)).toEqual([
       both,
       both,

@@ -3,7 +3,8 @@ import { seenSchema } from './task';
 
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 /** Milliseconds since 1970, up to the year 2286. */
-const time = v.pipe(count, v.maxValue(1e13));
+export const latestTime = 1e13;
+const time = v.pipe(count, v.maxValue(latestTime));
 
 const attemptSchema = v.object({
   question: v.string(),
@@ -15,6 +16,8 @@ const attemptSchema = v.object({
   said: count,
   /** How many key points the page has offered to tick. Homework, votes and earlier versions lack it, and then `isRight` alone counts. */
   points: v.optional(count),
+  /** The answer was right, and the user has not opened the key points. Once they do, `points` overrules it. */
+  skipsPoints: v.optional(v.boolean()),
 });
 
 export const readingsSchema = v.array(
@@ -31,8 +34,8 @@ export const readingsSchema = v.array(
 );
 export type Reading = Readonly<v.InferOutput<typeof readingsSchema>[number]>;
 
-/** The questions whose answer the user has asked to see, with the first time. An attempt would count that as a miss. */
-export const shownSchema = v.array(v.object({ question: v.string(), at: time }));
+/** The questions whose answer the user has asked to see, with the first time and the later ones. An attempt would count that as a miss. */
+export const shownSchema = v.array(v.object({ question: v.string(), at: time, later: v.optional(v.array(time)) }));
 
 /** What the plan covers. It names the parts of the course that are left out, so that a new part is in. */
 const scopeSchema = v.object({ leftOut: v.array(v.string()), isAll: v.boolean() });
@@ -68,9 +71,11 @@ export const attemptKey = ({ at, question }: Attempt): string => `${at} ${questi
 /** Has the attempts, the lessons and the shown questions of both. If both have an attempt, the second counts. */
 export function joined(first: Progress, second: Progress): Progress {
   const byKey = new Map<string, Attempt>();
-  // A copy that has been through an earlier version lacks the newer fields.
-  for (const each of [...first.attempts, ...second.attempts])
-    byKey.set(attemptKey(each), { ...byKey.get(attemptKey(each)), ...each });
+  for (const each of [...first.attempts, ...second.attempts]) {
+    const known = byKey.get(attemptKey(each));
+    // A copy that has been through an earlier version lacks the newer fields. One from before the key points lacks their ticks.
+    byKey.set(attemptKey(each), hasSkippedPoints(each) ? { ...each, ...known } : { ...known, ...each });
+  }
   const attempts = [...byKey.values()].toSorted((a, b) => a.at - b.at);
   const scope = second.scope ?? first.scope;
   return {
@@ -83,10 +88,15 @@ export function joined(first: Progress, second: Progress): Progress {
   };
 }
 
-/** Each question once, with its earliest time. Empty if none was shown. */
+/** Each question once, with all its times. Empty if none was shown. */
 export function shownOf(...all: readonly Pick<Progress, 'shown'>[]): Pick<Progress, 'shown'> {
   const sorted = all.flatMap(({ shown = [] }) => shown).toSorted((a, b) => a.at - b.at);
-  const shown = sorted.filter((each, i) => i === sorted.findIndex(({ question }) => question === each.question));
+  const firsts = sorted.filter((each, i) => i === sorted.findIndex(({ question }) => question === each.question));
+  const shown = firsts.map((first) => {
+    const times = sorted.flatMap(({ question, at, later = [] }) => (question === first.question ? [at, ...later] : []));
+    const later = [...new Set(times)].filter((at) => at > first.at).toSorted((a, b) => a - b);
+    return later.length === 0 ? first : { ...first, later };
+  });
   return shown.length === 0 ? {} : { shown };
 }
 
@@ -151,34 +161,46 @@ export const recallOf = (said: number, points: number): Pick<Attempt, 'isRight' 
   said: Math.floor((said * usualPoints) / Math.max(1, points)),
 });
 
-export function markOf(attempt: Attempt | undefined): Mark {
-  if (attempt === undefined) return 'unseen';
+type Score = Pick<Attempt, 'isRight' | 'said' | 'points' | 'skipsPoints'>;
+
+const hasSkippedPoints = ({ skipsPoints, points }: Score): boolean => skipsPoints === true && points === undefined;
+
+/** The last attempt decides, but one that skips the key points says nothing against the last explanation. */
+export function markAfter(before: Mark, attempt: Score): Mark {
   if (!attempt.isRight) return 'understood';
-  return attempt.said >= enoughPoints ? 'explained' : 'predicted';
+  return attempt.said >= enoughPoints || (before === 'explained' && hasSkippedPoints(attempt))
+    ? 'explained'
+    : 'predicted';
 }
+
+export const attemptsAt = ({ attempts }: Progress, id: string): readonly Attempt[] =>
+  attempts.filter(({ question }) => question === id);
+
+/** The mark after these attempts at one question. */
+export const markOf = (attempts: readonly Attempt[]): Mark => attempts.reduce(markAfter, 'unseen');
 
 /** The three marks that the page shows. The schedule needs the four of `Mark`. */
 export const levels = ['new', 'learning', 'explained'] as const;
 export type Level = (typeof levels)[number];
 
-export const levelOfAttempt = (attempt: Attempt): Level => (markOf(attempt) === 'explained' ? 'explained' : 'learning');
+export const levelAfter = (attempts: readonly Attempt[]): Level =>
+  markOf(attempts) === 'explained' ? 'explained' : 'learning';
 
-/** The last attempt decides. A question that was only shown is no longer new. */
-export function levelOf({ attempts, shown = [] }: Progress, id: string): Level {
-  const last = attempts.findLast(({ question }) => question === id);
-  if (last) return levelOfAttempt(last);
-  return shown.some(({ question }) => question === id) ? 'learning' : 'new';
+/** A question that was only shown is no longer new. */
+export function levelOf(progress: Progress, id: string): Level {
+  const attempts = attemptsAt(progress, id);
+  return attempts.length > 0 || progress.shown?.some(({ question }) => question === id) ? levelAfter(attempts) : 'new';
 }
 
 /** `unsaid`: the prediction was right, but the user cannot say it yet. */
 export type Outcome = 'right' | 'unsaid' | 'wrong';
 
-export function outcomeOf({ isRight, said, points }: Pick<Attempt, 'isRight' | 'said' | 'points'>): Outcome {
+export function outcomeOf({ isRight, said, points }: Score): Outcome {
   if (!isRight) return 'wrong';
   return points && said < enoughPoints ? 'unsaid' : 'right';
 }
 
-export const isSuccess = (attempt: Attempt): boolean => outcomeOf(attempt) === 'right';
+export const isSuccess = (attempt: Score): boolean => outcomeOf(attempt) === 'right';
 
 export function lastOutcome({ attempts }: Progress, id: string): Outcome | undefined {
   const last = attempts.findLast(({ question }) => question === id);
@@ -187,13 +209,13 @@ export function lastOutcome({ attempts }: Progress, id: string): Outcome | undef
 
 /**
  * Whether no success has followed a miss. If the miss offered the points, the user has just read them, so the success must come on a later
- * day. `dayOf` gives the start of the user's day.
+ * day. `dayOf` is that of the user's calendar.
  */
 export function isMissed({ attempts }: Progress, id: string, dayOf: (at: number) => number): boolean {
   const own = attempts.filter(({ question }) => question === id);
   const last = own.at(-1);
   if (last === undefined) return false;
-  return !isSuccess(last) || own.some((each) => each.points && !isSuccess(each) && each.at >= dayOf(last.at));
+  return !isSuccess(last) || own.some((each) => each.points && !isSuccess(each) && dayOf(each.at) === dayOf(last.at));
 }
 
 export const day = 86_400_000;

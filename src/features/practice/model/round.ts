@@ -1,7 +1,6 @@
 import * as v from 'valibot';
 import type { Exercise } from './exercise';
 import { homeworkVersionSchema } from './homework';
-import { type Outcome, outcomeOf, recallOf } from './progress';
 import { ownTaskSchema, type Task, taskSchema } from './task';
 
 const anyTaskSchema = v.object({ ...taskSchema.entries, ...v.partial(v.omit(ownTaskSchema, ['id'])).entries });
@@ -55,12 +54,6 @@ export const verdictsOf = ({ prompts }: Exercise, given: Given): readonly boolea
     return typeof answer === 'string' && accepts(answer);
   });
 
-/** Undefined without an answer. */
-export const scoreOf = ({ result, isLookedUp, said = [] }: Item): Outcome | undefined =>
-  isLookedUp || result === null
-    ? undefined
-    : outcomeOf({ ...result, said: recallOf(said.length, result.points ?? 0).said });
-
 /** A missed question returns after this many others. */
 const othersBetween = 2;
 
@@ -85,6 +78,11 @@ export function withRepeat(round: Round, again: Task): Round {
   if (assignment !== null || items.filter((item) => questionOf(item) === question).length > 1) return round;
   return { ...round, items: items.toSpliced(position + 1 + othersBetween, 0, itemOf(again)) };
 }
+
+/** Each once, from the present one on. */
+export const questionsLeftIn = ({ items, position }: Round): readonly string[] => [
+  ...new Set(items.slice(position).map(questionOf)),
+];
 
 export const isFinished = ({ items, position }: Round): boolean => position >= items.length;
 

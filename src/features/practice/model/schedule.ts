@@ -1,50 +1,72 @@
 import { type Card, createEmptyCard, fsrs, type Grade, Rating } from 'ts-fsrs';
-import { type Attempt, type Mark, markOf, type Progress, roundLength } from './progress';
+import type { Calendar } from './calendar';
+import { type Attempt, day as dayMs, isSuccess, type Mark, markAfter, type Progress } from './progress';
 
-export interface Standing {
-  readonly attempts: readonly Attempt[];
-  readonly mark: Mark;
-  /** When the question comes back. Null if it was never asked. */
-  readonly dueAt: number | null;
+/** One answer to a question. */
+export interface DatedAnswer {
+  readonly question: string;
+  readonly day: number;
+  /** Null if the student has asked to be shown. */
+  readonly attempt: Omit<Attempt, 'question' | 'seed' | 'at'> | null;
 }
 
-/** The session itself repeats a missed question, so the scheduler counts only days. */
+/** What the answers so far say about one question. */
+export interface Retention {
+  readonly card: Card;
+  readonly mark: Mark;
+  /** The last day with an answer, and whether any answer of that day was no success. */
+  readonly day: number;
+  readonly hasFailed: boolean;
+}
+
+/** By question. One that was never asked is missing. */
+export type Retentions = ReadonlyMap<string, Retention>;
+
+/** The round itself repeats a missed question, so the scheduler counts only days. */
 const scheduler = fsrs({ enable_short_term: false, maximum_interval: 365 });
 const grades: Readonly<Record<Mark, Grade>> = {
   ...{ unseen: Rating.Again, understood: Rating.Again },
   ...{ predicted: Rating.Hard, explained: Rating.Good },
 };
 
-export function standingOf({ attempts: all, interviewAt }: Progress, question: string): Standing {
-  const attempts = all.filter((attempt) => attempt.question === question);
-  const [first, newest] = [attempts[0], attempts.at(-1)];
-  if (first === undefined || newest === undefined) return { attempts, mark: 'unseen', dueAt: null };
-  const card = attempts.reduce<Card>(
-    (known, each) => scheduler.next(known, each.at, grades[markOf(each)]).card,
-    createEmptyCard(first.at),
-  );
-  // Before an interview, a question waits at most half of the time that is left.
-  const latest =
-    interviewAt !== null && interviewAt > newest.at ? (newest.at + interviewAt) / 2 : Number.POSITIVE_INFINITY;
-  return { attempts, mark: markOf(newest), dueAt: newest.isRight ? Math.min(card.due.getTime(), latest) : newest.at };
+/** The oldest day first. */
+export function answersIn({ attempts, shown = [] }: Progress, { dayOf }: Calendar): readonly DatedAnswer[] {
+  return [
+    ...attempts.map((attempt) => ({ question: attempt.question, day: dayOf(attempt.at), attempt })),
+    ...shown.flatMap(({ question, at, later = [] }) =>
+      [at, ...later].map((each) => ({ question, day: dayOf(each), attempt: null })),
+    ),
+  ].toSorted((a, b) => a.day - b.day);
 }
 
-/** What to ask now: the questions that are due, the longest first, and then new ones in the given order. */
-export function roundOf(progress: Progress, questions: readonly string[], now: number): readonly string[] {
-  const fresh = questions.filter((id) => !progress.attempts.some(({ question }) => question === id));
-  return [...dueOf(progress, questions, now), ...fresh].slice(0, roundLength);
+/** No answer may be older than one that came before it. */
+export function withAnswers(before: Retentions, answers: readonly DatedAnswer[]): Retentions {
+  const retentions = new Map(before);
+  for (const answer of answers)
+    retentions.set(answer.question, retentionAfter(retentions.get(answer.question), answer));
+  return retentions;
 }
 
-/** Those of the questions that are due, the longest first. */
-export const dueOf = (progress: Progress, questions: readonly string[], now: number): readonly string[] =>
-  questions
-    .map((id) => ({ id, dueAt: standingOf(progress, id).dueAt ?? Number.POSITIVE_INFINITY }))
-    .filter(({ dueAt }) => dueAt <= now)
-    .toSorted((a, b) => a.dueAt - b.dueAt)
-    .map(({ id }) => id);
+function retentionAfter(before: Retention | undefined, { day, attempt }: DatedAnswer): Retention {
+  // The scheduler counts the days of UTC, so it gets the student's date as a date in UTC.
+  const { card, mark } = before ?? { card: createEmptyCard(day * dayMs), mark: 'unseen' };
+  if (attempt === null) return { card, mark, day, hasFailed: true };
+  const next = markAfter(mark, attempt);
+  return {
+    card: scheduler.next(card, day * dayMs, grades[next]).card,
+    mark: next,
+    day,
+    hasFailed: !isSuccess(attempt) || (before?.day === day && before.hasFailed),
+  };
+}
 
-/** When the next of these questions becomes due. Null if none is waiting. */
-export function nextDue(progress: Progress, questions: readonly string[], now: number): number | null {
-  const ahead = questions.flatMap((id) => standingOf(progress, id).dueAt ?? []).filter((at) => at > now);
-  return ahead.length === 0 ? null : Math.min(...ahead);
+/**
+ * The day on which a question returns, always after that of its last answer. The day before an interview also has the frequent
+ * questions, those that the student cannot explain yet, and those that would return on the day itself.
+ */
+export function dueDayOf(retention: Retention, isFrequent: boolean, interviewDay: number | null): number {
+  const { card, mark, day, hasFailed } = retention;
+  const due = day + (hasFailed ? 1 : Math.max(1, card.scheduled_days));
+  if (interviewDay === null || day >= interviewDay - 1) return due;
+  return isFrequent || mark !== 'explained' || due === interviewDay ? Math.min(due, interviewDay - 1) : due;
 }

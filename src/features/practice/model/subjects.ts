@@ -13,9 +13,17 @@ export interface Syllabus {
   readonly lessons: readonly LessonHead[];
 }
 
-/** One thing to practise. Lists, rounds and plans treat questions and flash cards alike. */
-export interface Subject {
+/** What the plan needs to know of a subject. */
+export interface SubjectHead {
   readonly id: string;
+  /** The part of the course. Empty if it has none. */
+  readonly part: string;
+  /** Its place among the frequent questions, or null. */
+  readonly rank: number | null;
+}
+
+/** One thing to practise. Lists, rounds and plans treat questions and flash cards alike. */
+export interface Subject extends SubjectHead {
   readonly source: Question | FlashCard;
   readonly lesson: LessonHead | null;
   readonly isFrequent: boolean;
@@ -28,7 +36,14 @@ export function subjectsOf({ questions, cards, lessons }: Syllabus): readonly Su
     [
       ...(groups.find((group) => group.lesson === lesson)?.members ?? []),
       ...cards.filter((card) => card.lesson === lesson?.id),
-    ].map((source) => ({ id: source.id, source, lesson, isFrequent: source.first !== null })),
+    ].map((source) => ({
+      id: source.id,
+      part: lesson?.part ?? '',
+      rank: source.first,
+      source,
+      lesson,
+      isFrequent: source.first !== null,
+    })),
   );
 }
 

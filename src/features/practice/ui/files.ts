@@ -7,7 +7,7 @@ import { assignmentInHtml } from '../model/assignment-link';
 import { assignmentKey, type Graded } from '../model/desk';
 import { type Grades, gradesOf, type Sitting, tasksIn } from '../model/grades';
 import { type Handout, handoutSchema } from '../model/homework';
-import { joined, type Progress, progressSchema, type Reading, readingOf } from '../model/progress';
+import { type Progress, progressSchema } from '../model/progress';
 import { readCanvasFiles } from '../model/read-canvas-files';
 import { readExport, readSubmissions } from '../model/read-export';
 import { type ReadData, readData } from '../model/read-json';
@@ -16,6 +16,7 @@ import type { Submission } from '../model/submission';
 import { isKnown, type Library, nameIn, seenIn, type Task } from '../model/task';
 import { libraryFor } from './library-for';
 import { openCodes } from './open-codes';
+import { openProgress } from './open-progress';
 import { admitTasks, excessOf } from './refusal-of';
 import { beginAssignment } from './student-actions';
 import { show, shownClass } from './study-store';
@@ -98,18 +99,10 @@ export async function openData(study: Study, files: readonly File[]): Promise<vo
   if (isGrading) return refuse(study, { id: 'study.grade.noAnswers', values: {} });
   const handout = assignment ?? homework;
   if (handout) return openAssignment(study, handout);
-  const before = store.getState().progress;
-  const progress = values.reduce<Progress>(
-    (all, each) => (each.format === 'ensemble-progress' ? joined(each, all) : all),
-    before,
+  openProgress(
+    study,
+    values.filter((each) => each.format === 'ensemble-progress'),
   );
-  const answersIn = ({ attempts, shown = [] }: Progress): number => attempts.length + shown.length;
-  const count = answersIn(progress) - answersIn(before);
-  const extentOf = (reading?: Reading): string => `${reading?.stop} ${reading?.reached} ${reading?.isDone}`;
-  const lessons = (progress.lessons ?? []).filter(
-    (each) => extentOf(each) !== extentOf(readingOf(before, each.lesson)),
-  ).length;
-  store.setState({ progress, notice: { id: 'study.sheet.loaded', values: { count, lessons }, isError: false } });
 }
 
 /** Begins an assignment from a link or a file, unless the page refuses its tasks. */

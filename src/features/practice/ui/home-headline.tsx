@@ -1,9 +1,10 @@
 import type { JSX } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import { ScreenTitle } from '../../../ui/screen/screen-title';
+import { interviewDayOf } from '../model/calendar';
 import { chosenOf, type Learner } from '../model/next-round';
 import { changeIn, type Outlook, outlookOf } from '../model/outlook';
-import { daysLeft } from '../model/plan';
+import { inScope } from '../model/plan';
 import { type Level, levelOf } from '../model/progress';
 import { useStudyState } from './use-study';
 import { useWhen } from './use-when';
@@ -11,11 +12,13 @@ import { useWhen } from './use-when';
 /** What the last round has changed, what is left, and how far the user has come. */
 export function HomeHeadline({ learner }: { readonly learner: Learner }): JSX.Element {
   const t = useWords();
-  const { progress, round, calendar } = learner;
+  const { progress, subjects, round, calendar } = learner;
   const change = useStudyState((state) => state.hasFinished) && round && changeIn(round, progress);
   const outlook = outlookOf(learner);
-  const days = daysLeft(progress, calendar);
-  const all = chosenOf(learner).map(({ id }) => levelOf(progress, id));
+  const interviewDay = interviewDayOf(progress, calendar);
+  // An address can show another list than the plan has, and the headline speaks of the plan.
+  const counted = interviewDay === null ? chosenOf(learner) : inScope(progress, subjects);
+  const all = counted.map(({ id }) => levelOf(progress, id));
   const countOf = (level: Level): number => all.filter((each) => each === level).length;
   const hasBoth = outlook.kind === 'today' && outlook.fresh > 0 && outlook.repeated > 0;
   return (
@@ -30,7 +33,7 @@ export function HomeHeadline({ learner }: { readonly learner: Learner }): JSX.El
       </ScreenTitle>
       <p className="study-lead">
         {hasBoth && t('study.home.alsoRepeat', { count: outlook.repeated })}{' '}
-        {days !== null && t('study.home.daysLeft', { days })}{' '}
+        {interviewDay !== null && t('study.home.daysLeft', { days: interviewDay - calendar.today })}{' '}
         {countOf('new') === all.length
           ? t('study.sheet.how')
           : t('study.home.standing', {
@@ -58,8 +61,8 @@ function useOutlookText(outlook: Outlook): string {
     case 'toLearn':
       return t(`study.outlook.${outlook.kind}`, { count: outlook.count });
     case 'done':
-      return outlook.backAt === null
+      return outlook.backOn === null
         ? t('study.outlook.done')
-        : t('study.outlook.back', { when: when(outlook.backAt) });
+        : t('study.outlook.back', { when: when(outlook.backOn) });
   }
 }

@@ -5,7 +5,7 @@ import { writeCode } from '../model/homework-code';
 import { codeOf, type Item, isAnswered, type Round, taskOf } from '../model/round';
 import { studentOf } from '../model/students';
 import { beginAs, withStudent } from './student-actions';
-import { judged, record } from './study-actions';
+import { judged, recordAnswer } from './study-actions';
 import { changeRound, type StudyStore } from './study-store';
 import type { Study } from './use-study';
 
@@ -73,6 +73,6 @@ export function handIn(
   changeRound(store, key, { ...round, items, assignment: { ...round.assignment, homework } });
   for (const [i, { result, isLookedUp }] of items.entries()) {
     const source = exercises[i]?.source;
-    if (source && result && !isLookedUp) record(store, { ...source, ...result, said: 0 });
+    if (source && result && !isLookedUp) recordAnswer(store, source, result);
   }
 }

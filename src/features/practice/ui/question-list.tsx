@@ -2,8 +2,7 @@ import { Fragment, type JSX } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import { useLessonName } from '../../../ui/hooks/use-lesson-name';
 import { chosenOf, type Learner } from '../model/next-round';
-import { type Level, levelOf, levelOfAttempt, levels } from '../model/progress';
-import { standingOf } from '../model/schedule';
+import { attemptsAt, type Level, levelAfter, levelOf, levels, markOf } from '../model/progress';
 import { keyPointsIn, type Subject } from '../model/subjects';
 import { LevelMark } from './level-mark';
 import { practiseOne, watchAttempt } from './study-actions';
@@ -19,8 +18,8 @@ export function QuestionList({ learner }: { readonly learner: Learner }): JSX.El
   return (
     <section className="study-parts">
       <h2>{t('study.home.byTopic')}</h2>
-      {[...new Set(chosen.map(partOf))].map((part) => (
-        <Part key={part} {...{ part, learner }} subjects={chosen.filter((each) => partOf(each) === part)} />
+      {[...new Set(chosen.map(({ part }) => part))].map((part) => (
+        <Part key={part} {...{ part, learner }} subjects={chosen.filter((each) => each.part === part)} />
       ))}
       <p className="study-legend" aria-hidden="true">
         {levels.map((level) => (
@@ -32,8 +31,6 @@ export function QuestionList({ learner }: { readonly learner: Learner }): JSX.El
     </section>
   );
 }
-
-const partOf = ({ lesson }: Subject): string => lesson?.part ?? '';
 
 interface PartProps {
   readonly part: string;
@@ -97,21 +94,26 @@ function Row({ question, learner }: { readonly question: Subject['source']; read
   const when = useWhen();
   const { id, kind } = question;
   const { title } = keyPointsIn(question, useSpeech().language);
-  const { attempts, mark, dueAt } = standingOf(learner.progress, id);
+  const attempts = attemptsAt(learner.progress, id);
+  const dueDay = learner.plan.dueDays.get(id);
   const read = (): void => study.main.getState().navigate({ screen: 'question', id });
   const leaving = (act: () => void) => (): void => {
     study.store.setState({ leftAt: id });
     act();
   };
   return (
-    <div className="study-entry" data-mark={mark} data-testid={`question-${id}`}>
+    <div className="study-entry" data-mark={markOf(attempts)} data-testid={`question-${id}`}>
       <LevelMark level={levelOf(learner.progress, id)} />
       <button type="button" className="study-title" onClick={leaving(() => practiseOne(study, id))}>
         {title}
       </button>
-      {dueAt !== null && (
+      {(dueDay !== undefined || attempts.length > 0) && (
         <span className="study-attempts">
-          {dueAt <= learner.now ? <b>{t('study.sheet.now')}</b> : t('study.sheet.days', { when: when(dueAt) })}
+          {learner.plan.open.reviews.includes(id) ? (
+            <b>{t('study.sheet.now')}</b>
+          ) : (
+            dueDay !== undefined && t('study.sheet.days', { when: when(dueDay) })
+          )}
           {attempts.slice(-mostAttempts).map((attempt) => (
             <button
               key={attempt.at}
@@ -120,7 +122,7 @@ function Row({ question, learner }: { readonly question: Subject['source']; read
               title={t('study.sheet.attempt', { isRight: attempt.isRight, kind })}
               onClick={leaving(() => (kind === 'card' ? read() : watchAttempt(study, attempt, title)))}
             >
-              <i className="study-level" data-level={levelOfAttempt(attempt)} />
+              <i className="study-level" data-level={levelAfter(attempts.slice(0, attempts.indexOf(attempt) + 1))} />
             </button>
           ))}
         </span>

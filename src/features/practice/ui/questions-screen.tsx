@@ -1,9 +1,9 @@
 import { type JSX, useEffect } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import { Button } from '../../../ui/controls';
-import { type Learner, nextRound, roundToContinue, topicLessons } from '../model/next-round';
+import { type Learner, nextRound, roundToContinue } from '../model/next-round';
 import { levelOf, roundLength } from '../model/progress';
-import { questionOf } from '../model/round';
+import { questionsLeftIn } from '../model/round';
 import { answeredCount, listedRounds, studentOf } from '../model/students';
 import { HomeHeadline } from './home-headline';
 import { useLearner } from './learner';
@@ -14,7 +14,7 @@ import { saveData } from './save-data';
 import { saveDeck } from './save-deck';
 import { UnreadableNote } from './storage-notes';
 import { continueAs } from './student-actions';
-import { beginPractice, leaveTopic, showPractice } from './study-actions';
+import { beginPractice, showPractice } from './study-actions';
 import { useSpeech, useStudy, useStudyState, useTitleOf } from './use-study';
 
 /** The home of Practise: what is left, the next round, and how well the user knows each question. */
@@ -55,19 +55,12 @@ function Next({ learner }: { readonly learner: Learner }): JSX.Element | null {
   const study = useStudy();
   const titleOf = useTitleOf();
   const open = roundToContinue(learner);
-  const { questions, isBeyond } = open
-    ? { questions: [...new Set(open.items.slice(open.position).map(questionOf))], isBeyond: false }
-    : nextRound(learner);
+  const { questions, isBeyond } = open ? { questions: questionsLeftIn(open), isBeyond: false } : nextRound(learner);
   if (questions.length === 0) return null;
-  const hasTopic = topicLessons(learner).length > 0;
-  const begin = (): void => {
-    if (open) return showPractice(study.store, open);
-    if (isBeyond) leaveTopic(study);
-    beginPractice(study, questions);
-  };
+  const begin = (): void => (open ? showPractice(study.store, open) : beginPractice(study, questions));
   return (
     <section className="study-coming" data-testid="study-coming">
-      <h2>{t(isBeyond ? 'study.home.beyond' : 'study.home.next', { hasTopic })}</h2>
+      <h2>{t(isBeyond ? 'study.home.beyond' : 'study.home.next')}</h2>
       <ul>
         {questions.slice(0, roundLength).map((id) => (
           <li key={id}>

@@ -2,10 +2,10 @@ import type { JSX, ReactNode } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import { protocolNameIn } from '../../../engine/story/protocol-name';
 import { type Exercise, historyIn } from '../model/exercise';
-import { isSuccess, type Level, outcomeOf } from '../model/progress';
-import { type Item, questionOf, type Round, scoreOf, slotsIn } from '../model/round';
-import { standingOf } from '../model/schedule';
+import { attemptsAt, isSuccess, type Level, levelOf, outcomeOf, type Progress } from '../model/progress';
+import { type Item, questionOf, type Round, slotsIn } from '../model/round';
 import { studentOf } from '../model/students';
+import { useLearner } from './learner';
 import { useStudyState } from './use-study';
 import { useWhen } from './use-when';
 
@@ -49,6 +49,7 @@ const mostDots = 10;
 /** The total never changes. A question that returns has the dot of its first time. */
 export function Position(round: Round): JSX.Element {
   const t = useWords();
+  const progress = useStudyState((state) => state.progress);
   const slots = slotsIn(round);
   const item = round.items[round.position];
   const present = slots.findIndex((slot) => item && slot.includes(item));
@@ -66,7 +67,7 @@ export function Position(round: Round): JSX.Element {
             <i
               key={slot[0]?.id}
               className="study-level"
-              data-level={levelIn(round, slot)}
+              data-level={levelIn(round, slot, progress)}
               data-present={i === present || undefined}
             />
           ))}
@@ -77,29 +78,30 @@ export function Position(round: Round): JSX.Element {
 }
 
 /** An assignment does not ask for the key points. */
-function levelIn({ assignment }: Round, slot: readonly Item[]): Level {
+function levelIn({ assignment }: Round, slot: readonly Item[], progress: Progress): Level {
   const last = slot.findLast(({ result }) => result !== null);
   if (last === undefined) return 'new';
-  return (assignment ? last.result?.isRight : scoreOf(last) === 'right') ? 'explained' : 'learning';
+  if (!last.result?.isRight) return 'learning';
+  return assignment ? 'explained' : levelOf(progress, questionOf(last));
 }
 
 /** When the user last missed this question, or when it comes back. */
 export function Return({ item, round }: { readonly item: Item; readonly round: Round }): JSX.Element | null {
   const t = useWords();
   const when = useWhen();
-  const { attempts, dueAt } = standingOf(
-    useStudyState((state) => state.progress),
-    questionOf(item),
-  );
-  const last = attempts.at(-1);
-  if (last === undefined || dueAt === null || round.assignment !== null) return null;
+  const { progress, calendar, plan } = useLearner();
+  const last = attemptsAt(progress, questionOf(item)).at(-1);
+  const dueDay = plan.dueDays.get(questionOf(item));
+  if (last === undefined || dueDay === undefined || round.assignment !== null) return null;
   // The ticks of the key points will still change the date.
   if (item.result?.isRight && item.result.points && item.said === undefined) return null;
   const isRepeated = round.items.slice(round.position + 1).some((other) => questionOf(other) === questionOf(item));
-  const before = isSuccess(last) ? '' : t('study.missed', { outcome: outcomeOf(last), when: when(last.at) });
+  const before = isSuccess(last)
+    ? ''
+    : t('study.missed', { outcome: outcomeOf(last), when: when(calendar.dayOf(last.at)) });
   return (
     <span className="study-return">
-      {item.result === null ? before : isRepeated ? t('study.returnsSoon') : t('study.returns', { when: when(dueAt) })}
+      {item.result === null ? before : isRepeated ? t('study.returnsSoon') : t('study.returns', { when: when(dueDay) })}
     </span>
   );
 }

@@ -4,6 +4,7 @@ import { useHeading } from '../../../ui/screen/use-heading';
 import { isFinished } from '../model/round';
 import { hasBegun } from '../model/students';
 import { HomeworkView } from './homework-view';
+import { RoundChoice } from './round-choice';
 import { RoundView } from './round-view';
 import { StudentChoice } from './student-choice';
 import { endPractice } from './study-actions';
@@ -16,6 +17,7 @@ export function RoundScreen({ id }: RouteTo<'round'>): JSX.Element | null {
   const rounds = useStudyState((state) => state.rounds);
   const list = useStudyState((state) => state.list);
   const chosenStudent = useStudyState((state) => state.chosenStudent);
+  const wanted = useStudyState((state) => state.wanted);
   const name = keyWithId(rounds, id) ?? '';
   const round = rounds[name];
   useHeading(round?.assignment?.title || null);
@@ -27,6 +29,7 @@ export function RoundScreen({ id }: RouteTo<'round'>): JSX.Element | null {
   // biome-ignore lint/correctness/useExhaustiveDependencies: each prompt begins at the top
   useEffect(() => void window.scrollTo(0, 0), [round?.position, round?.items[round.position]?.given]);
   if (round === undefined || hasEnded) return null;
+  if (wanted !== null) return <RoundChoice round={round} wanted={wanted} />;
   if (round.assignment !== null && hasBegun(round) && chosenStudent !== studentMark(name, round))
     return <StudentChoice name={name} round={round} />;
   return round.assignment?.homework ? (

@@ -2,13 +2,10 @@ import type { JSX } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import { Check } from '../../../ui/controls';
 import { MenuButton } from '../../../ui/header/menu-button';
-import { useLessonName } from '../../../ui/hooks/use-lesson-name';
-import { topicLessons } from '../model/next-round';
 import { scopeOf } from '../model/progress';
-import { useLearner } from './learner';
 import { chooseScope } from './study-actions';
 import { toggled } from './toggled';
-import { useStudy } from './use-study';
+import { useStudy, useStudyState } from './use-study';
 
 const lists = ['first', 'all'] as const;
 
@@ -16,14 +13,10 @@ const lists = ['first', 'all'] as const;
 export function ScopeMenu(): JSX.Element {
   const t = useWords();
   const study = useStudy();
-  const learner = useLearner();
-  const lessonName = useLessonName();
-  const { list, topic, lessons, progress } = learner;
+  const { list, progress } = useStudyState((state) => state);
   const { leftOut } = scopeOf(progress);
-  const parts = [...new Set(lessons.flatMap(({ part }) => part ?? []))];
+  const parts = [...new Set(study.lessons.flatMap(({ part }) => part ?? []))];
   const count = parts.filter((part) => !leftOut.includes(part)).length;
-  const [lesson] = topicLessons(learner);
-  const topicName = lesson && (lesson.id === topic ? lessonName(lesson) : t(`course.part.${topic}`));
   const listName = t(`study.list.${list}`);
   const menu = (): JSX.Element => (
     <section className="header-menu study-menu">
@@ -32,7 +25,7 @@ export function ScopeMenu(): JSX.Element {
           <button
             key={each}
             type="button"
-            aria-pressed={each === list && !lesson}
+            aria-pressed={each === list}
             data-testid={`study-list-${each}`}
             onClick={() => chooseScope(study, { isAll: each === 'all' })}
           >
@@ -61,7 +54,7 @@ export function ScopeMenu(): JSX.Element {
       menuName={t('study.list.choose')}
       menu={menu}
     >
-      <span>{topicName ?? (count < parts.length ? t('study.list.some', { list: listName, count }) : listName)}</span>
+      <span>{count < parts.length ? t('study.list.some', { list: listName, count }) : listName}</span>
     </MenuButton>
   );
 }

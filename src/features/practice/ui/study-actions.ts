@@ -9,9 +9,9 @@ import { isStartByHand } from '../../../state/page/open-and-play';
 import { showAlone } from '../../../state/page/show-alone';
 import type { Exercise } from '../model/exercise';
 import { liveExercise } from '../model/live';
-import { chosenOf, nextRound, roundToContinue, storedListing, topicLessons } from '../model/next-round';
+import { lessonRound, storedList, unfinishedRound } from '../model/next-round';
 import { poseTask } from '../model/pose-task';
-import { type Attempt, recallOf, roundLength, type Scope, scopeOf, withAttempt, withShown } from '../model/progress';
+import { type Attempt, recallOf, type Scope, scopeOf, withAttempt, withShown } from '../model/progress';
 import {
   type Given,
   type Item,
@@ -23,12 +23,10 @@ import {
   verdictsOf,
   withRepeat,
 } from '../model/round';
-import { dueOf } from '../model/schedule';
-import { idsOf } from '../model/subjects';
 import { type Task, taskFor, todaysTask } from '../model/task';
 import { type LearnersStudy, learnerOf } from './learner';
 import { libraryFor } from './library-for';
-import { changeRound, practice, show } from './study-store';
+import { changeRound, practice, show, showList } from './study-store';
 import type { Study } from './use-study';
 
 export function beginPractice(
@@ -44,47 +42,36 @@ export function showPractice(store: Study['store'], round: Round): void {
   show(store, { type: 'round', key: practice });
 }
 
-/** A round with the questions of a lesson, even if none is due. Null means what is due in all lessons. */
-export function practiseLesson(study: Study, lesson: string | null): void {
+/** A round of these questions. It replaces an unfinished round only if the user agrees. */
+export function practiseThese(study: LearnersStudy & Pick<Study, 'seed'>, ids: readonly string[]): void {
   const { store } = study;
-  if (lesson !== null) store.setState({ list: 'all', topic: lesson });
-  else leaveTopic(study);
-  // The user has asked for these questions, so those of the last round do not wait.
-  const learner = { ...learnerOf(study), round: undefined };
-  const { questions, isBeyond } =
-    lesson === null
-      ? { questions: dueOf(learner.progress, idsOf(learner.subjects), learner.now), isBeyond: false }
-      : nextRound(learner);
-  beginPractice(study, questions.length > 0 && !isBeyond ? questions : idsOf(chosenOf(learner)).slice(0, roundLength));
+  const round = unfinishedRound(learnerOf(study));
+  if (ids.length === 0) return showList(store);
+  if (!round?.items.some(({ result }) => result === null)) return beginPractice(study, ids);
+  showPractice(store, round);
+  store.setState({ wanted: ids });
 }
 
-/** Returns from the list of one lesson to the one that the user has chosen. */
-export function leaveTopic({ store }: Pick<Study, 'store'>): void {
-  const { list, topic, progress } = store.getState();
-  store.setState(list === 'all' && topic !== null ? storedListing(progress) : { topic: null });
-}
+export const practiseLesson = (study: Study, lesson: string): void =>
+  practiseThese(study, lessonRound(learnerOf(study), lesson));
 
 /** The user's own choice decides the list and the plan. */
-export function chooseScope(study: Pick<Study, 'store'>, changes: Partial<Scope>): void {
-  const { store } = study;
+export function chooseScope({ store }: Pick<Study, 'store'>, changes: Partial<Scope>): void {
   store.setState(({ progress }) => ({ progress: { ...progress, scope: { ...scopeOf(progress), ...changes } } }));
-  leaveTopic(study);
-  const list = changes.isAll === undefined ? store.getState().list : storedListing(store.getState().progress).list;
+  const list = changes.isAll === undefined ? store.getState().list : storedList(store.getState().progress);
   store.page.getState().navigate({ screen: 'questions', list }, { isRedirect: true });
 }
 
-/** Anything but a time removes the date. Only the first plan takes its questions from the list, which an address can have chosen. */
-export function setInterview(study: LearnersStudy, at: number): void {
-  const learner = learnerOf(study);
-  const { progress, list } = learner;
-  const isAll = progress.interviewAt === null && list === 'all' && topicLessons(learner).length === 0;
-  const scope = progress.scope ?? { leftOut: [], isAll };
-  study.store.setState({ progress: { ...progress, scope, interviewAt: at >= 0 && at < 1e13 ? at : null } });
+/** Only the first plan takes its questions from the list, which an address can have chosen. */
+export function setInterview({ store }: Pick<Study, 'store'>, interviewAt: number | null): void {
+  const { progress, list } = store.getState();
+  const scope = progress.scope ?? { leftOut: [], isAll: progress.interviewAt === null && list === 'all' };
+  store.setState({ progress: { ...progress, scope, interviewAt } });
 }
 
 /** A question from the list comes before the open ones of a round that has begun, so that the round is not lost. */
 export function practiseOne(study: LearnersStudy & Pick<Study, 'seed'>, question: string): void {
-  const items = roundToContinue(learnerOf(study))?.items ?? [];
+  const items = unfinishedRound(learnerOf(study))?.items ?? [];
   const done = items.filter(({ result }) => result !== null);
   const open = items.filter(({ result, isPicked }) => result === null && !isPicked);
   if (done.length === 0 || open.length === 0) return beginPractice(study, [question]);
@@ -118,7 +105,17 @@ export function answer(study: Study, key: string, exercise: Exercise, text: stri
   changeRound(store, key, isRepeated ? withRepeat(changed, similarTask(study, exercise)) : changed);
   if (result === null || exercise.source === null) return;
   if (answered.isLookedUp) recordShown(store, exercise.source.question, result.at);
-  else record(store, { ...exercise.source, ...result, said: 0 });
+  else recordAnswer(store, exercise.source, result);
+}
+
+/** Records an answer before the user has seen its key points. A right one counts as a success until they tick too few of them. */
+export function recordAnswer(
+  store: Study['store'],
+  source: NonNullable<Exercise['source']>,
+  result: NonNullable<Item['result']>,
+): void {
+  const { at, isRight } = result;
+  record(store, { ...source, ...(isRight ? { at, isRight, skipsPoints: true } : result), said: 0 });
 }
 
 /** The item with these answers. It has a result once they are complete. */

@@ -140,7 +140,6 @@ describe('two tabs', () => {
     const [local, session] = [fakeStorage(), fakeStorage()];
     const [one, other] = [studyTab(local, session), studyTab(local)];
     show(one.store, { type: 'all' });
-    one.store.setState({ topic: 'raft' });
     begin(other.store);
     one.hear();
     expect(Object.keys(one.store.getState().rounds)).toEqual([key]);
@@ -148,14 +147,13 @@ describe('two tabs', () => {
     expect(studyTab(local, session).store.getState()).toMatchObject({
       screen: { type: 'all' },
       list: 'all',
-      topic: 'raft',
     });
   });
 });
 
 describe('the storage of version 0.2.0', () => {
   it.each(Object.entries(released))('opens whole, also a second time and if storage is full: %s', (_, entries) => {
-    const { graded, draft, ...old } = JSON.parse(entries['ensemble.study']);
+    const { graded, draft, topic: _topic, ...old } = JSON.parse(entries['ensemble.study']);
     const [local, full] = [fakeStorage(entries), fakeStorage(entries)];
     limit(full, 0);
     for (const storage of [local, local, full, full]) {

@@ -1,9 +1,21 @@
 import { describe, expect, it } from 'vitest';
+import { fakeStorage } from '../../../engine/sharing/storage-fixture';
 import { nextRound, roundToContinue } from '../model/next-round';
-import { day } from '../model/progress';
+import { day, levelOf, noProgress, outcomeOf } from '../model/progress';
 import { itemFor, questionOf, slotsIn } from '../model/round';
 import { learnerOf } from './learner';
-import { chooseScope, endPractice, practiseLesson, practiseOne, setInterview } from './study-actions';
+import { openProgress } from './open-progress';
+import {
+  answer,
+  beginPractice,
+  chooseScope,
+  endPractice,
+  practiseLesson,
+  practiseOne,
+  practiseThese,
+  record,
+  setInterview,
+} from './study-actions';
 import { studyTab } from './study-fixture';
 import { changeRound, practice, show } from './study-store';
 
@@ -38,13 +50,81 @@ describe('a question from the list', () => {
     practiseOne(study, 'c');
     expect([listed(continued(study)), slotsIn(stored(study)).length]).toEqual(['acb', 3]);
   });
+});
 
-  it('stays in the chosen topic, also if a round of another one is open', () => {
-    const study = studyWith(answered('d/1'), itemFor('a/1'));
-    study.store.setState({ list: 'all', topic: 'raft' });
-    practiseOne(study, 'b');
-    expect([listed(stored(study)), nextRound(learnerOf(study)).questions]).toEqual(['b', ['b', 'c']]);
+describe('an unfinished round', () => {
+  it('stays until the user agrees to replace it', () => {
+    const study = studyWith(answered('a/1'), itemFor('d/1'));
+    const state = () => [listed(stored(study)), study.store.getState().wanted];
+    practiseLesson(study, 'log');
+    expect(state()).toEqual(['ad', ['b', 'c']]);
+    show(study.store, { type: 'first' });
+    expect(state()).toEqual(['ad', null]);
+    practiseThese(study, ['c']);
+    beginPractice(study, study.store.getState().wanted);
+    expect(state()).toEqual(['c', null]);
   });
+
+  it('gives way to the list of the next day', () =>
+    expect(continued({ ...studyWith(answered('a/1'), itemFor('d/1')), now: () => 2 * day })).toBeUndefined());
+});
+
+describe('the round of a lesson', () => {
+  it('leaves out what has an answer today, and does not change the home', () => {
+    const study = studyWith();
+    record(study.store, { question: 'b', seed: 1, at: 1, isRight: true, said: 4 });
+    practiseLesson(study, 'log');
+    endPractice(study);
+    expect([listed(stored(study)), study.store.getState().list, nextRound(learnerOf(study)).questions]).toEqual([
+      'c',
+      'first',
+      ['c', 'a', 'd'],
+    ]);
+  });
+
+  it('does not stay on the home if an earlier version has stored it there', () => {
+    const place = JSON.stringify({ screen: { type: 'all' }, list: 'all', topic: 'log' });
+    const { store } = studyTab(fakeStorage({ 'ensemble.study.place': place }));
+    expect(store.getState()).toMatchObject({ screen: { type: 'first' }, list: 'first' });
+  });
+});
+
+it('a right answer keeps the level while its key points are closed', () => {
+  const study = studyWith();
+  record(study.store, { question: 'a', seed: 1, at: 1, isRight: true, said: 4, points: 4 });
+  beginPractice(study, ['a']);
+  const exercise = { prompts: [{ accepts: () => true }], points: [1, 2, 3, 4], source: { question: 'a', seed: 1 } };
+  answer(study, practice, exercise, 'S3');
+  const { progress } = study.store.getState();
+  expect([levelOf(progress, 'a'), progress.attempts.map(outcomeOf)]).toEqual(['explained', ['right', 'right']]);
+});
+
+describe('a progress file', () => {
+  const all = { leftOut: [], isAll: true };
+  function opened(file) {
+    const study = { ...studyWith(), now: () => 10.5 * day };
+    show(study.store, { type: 'first' });
+    setInterview(study, 20 * day);
+    openProgress(study, [{ ...noProgress, ...file }]);
+    const { progress, list, notice } = study.store.getState();
+    return [progress.interviewAt / day, list, notice.id, notice.values.interview, notice.values.date];
+  }
+
+  it('brings its date and its list, and the notice names the date', () =>
+    expect(opened({ interviewAt: 13 * day, scope: all })).toEqual([
+      13,
+      'all',
+      'study.sheet.loaded',
+      'moved',
+      'Jan 14',
+    ]));
+
+  it('leaves the plan alone if its date is past, and says so', () =>
+    expect(opened({ interviewAt: 5 * day, scope: all })).toEqual([20, 'first', 'study.sheet.loaded', 'past', '']));
+
+  it.each([null, 20 * day])('has nothing new with the date %s', (interviewAt) =>
+    expect(opened({ interviewAt })).toEqual([20, 'first', 'study.sheet.known', 'same', '']),
+  );
 });
 
 describe('the stored plan', () => {
@@ -53,14 +133,22 @@ describe('the stored plan', () => {
     const { store } = study;
     setInterview(study, 3 * day);
     show(store, { type: 'all' });
-    // A date that the user is typing is not complete.
-    for (const at of [Number.NaN, 4 * day]) setInterview(study, at);
+    for (const at of [null, 4 * day]) setInterview(study, at);
     practiseLesson(study, 'log');
     expect([listed(stored(study)), store.getState().progress.scope]).toEqual(['bc', { leftOut: [], isAll: false }]);
     chooseScope(study, { leftOut: ['raft'] });
-    expect(store.getState()).toMatchObject({ list: 'first', topic: null, progress: { scope: { isAll: false } } });
+    expect(store.getState().progress.scope.isAll).toBe(false);
     chooseScope(study, { isAll: true });
     expect(store.getState()).toMatchObject({ list: 'all', progress: { scope: { leftOut: ['raft'], isAll: true } } });
+  });
+
+  it('decides the list of another tab', () => {
+    const local = fakeStorage();
+    const [one, other] = [studyTab(local), studyTab(local)];
+    chooseScope(one, { isAll: true });
+    other.hear();
+    show(one.store, { type: 'first' });
+    expect([other, studyTab(local)].map(({ store }) => store.getState().list)).toEqual(['all', 'all']);
   });
 
   it('begins with the list that the user sees', () => {

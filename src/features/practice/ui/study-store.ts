@@ -10,6 +10,7 @@ import { type Desk, emptyDesk } from '../model/desk';
 import type { DeskKeeper, Unsaved } from '../model/desk-keeper';
 import type { Exercise } from '../model/exercise';
 import type { LiveExercise } from '../model/live';
+import { storedList } from '../model/next-round';
 import { oldDeskKey } from '../model/old-desk';
 import type { Given, Round } from '../model/round';
 import { routeOfScreen, type Screen, screenOfRoute, screenSchema } from './study-route';
@@ -18,9 +19,8 @@ import { routeOfScreen, type Screen, screenOfRoute, screenSchema } from './study
 const placeSchema = v.object({
   /** Earlier versions also had screens for the background pages. */
   screen: v.fallback(screenSchema, { type: 'first' }),
-  /** The list to which a round returns, and the part or the lesson to which the long one is limited. */
+  /** The list to which a round returns. */
   list: v.optional(v.picklist(['first', 'all']), 'first'),
-  topic: v.optional(v.nullable(v.string()), null),
   /** The id of the assignment that the teacher has open. It is in storage only once it has some content. */
   opened: v.optional(v.string()),
 });
@@ -42,6 +42,8 @@ export interface StudyState extends Desk, Place {
   readonly chosenStudent: string | null;
   /** Whether the end of a round has led to this screen. */
   readonly hasFinished: boolean;
+  /** The questions that replace the unfinished round of practice, if the user agrees. */
+  readonly wanted: readonly string[] | null;
   /** The parts of the list that are open, and the question in it that the user has left the list for. */
   readonly unfolded: readonly string[];
   readonly leftAt: string | null;
@@ -73,6 +75,7 @@ export function createStudyStore(page: PageStore, { keep, onChange, tab, browser
     live: null,
     notice: null,
     hasFinished: false,
+    wanted: null,
     unfolded: [],
     leftAt: null,
     unsaved: null,
@@ -87,13 +90,13 @@ export function createStudyStore(page: PageStore, { keep, onChange, tab, browser
     store.setState({ ...desk, unsaved, hasUnreadable });
   };
   const savePlace = (): void => {
-    const { screen, list, topic, opened } = store.getState();
-    tab.write(placeKey, JSON.stringify({ screen, list, topic, opened }));
-    browser.write(placeKey, JSON.stringify({ screen, list, topic }));
+    const { screen, list, opened } = store.getState();
+    tab.write(placeKey, JSON.stringify({ screen, list, opened }));
+    browser.write(placeKey, JSON.stringify({ screen, list }));
   };
   store.subscribe((_, before) => {
     const state = store.getState();
-    const hasMoved = (['screen', 'list', 'topic', 'opened'] as const).some((field) => state[field] !== before[field]);
+    const hasMoved = (['screen', 'list', 'opened'] as const).some((field) => state[field] !== before[field]);
     const hasWorked = (['progress', 'rounds', 'classes', 'drafts'] as const).some((part) => state[part] !== kept[part]);
     if (hasMoved || hasWorked) save();
     if (hasMoved) savePlace();
@@ -101,6 +104,15 @@ export function createStudyStore(page: PageStore, { keep, onChange, tab, browser
   });
   onChange(save);
   save();
+  if (store.getState().progress.scope) store.setState(({ screen, progress }) => withList(screen, storedList(progress)));
+  // A file or another tab can change the plan, too.
+  store.subscribe(({ progress, screen }, before) => {
+    const list = storedList(progress);
+    if (list === storedList(before.progress)) return;
+    if (page.getState().where.route.screen === 'questions')
+      page.getState().navigate({ screen: 'questions', list }, { isRedirect: true });
+    else store.setState(withList(screen, list));
+  });
   const follow = (route: Route): void => store.setState((state) => arrivalAt(route, state));
   page.subscribe(({ where: { route } }, { where: before }) => {
     if (route !== before.route) follow(route);
@@ -110,6 +122,13 @@ export function createStudyStore(page: PageStore, { keep, onChange, tab, browser
   return { ...store, page };
 }
 
+const isList = ({ type }: Screen): boolean => type === 'first' || type === 'all';
+
+const withList = (screen: Screen, list: Place['list']): Place => ({
+  screen: isList(screen) ? { type: list } : screen,
+  list,
+});
+
 function arrivalAt(route: Route, state: StudyState): Partial<StudyState> {
   return {
     screen: screenOfRoute(route, state) ?? state.screen,
@@ -118,14 +137,21 @@ function arrivalAt(route: Route, state: StudyState): Partial<StudyState> {
     live: route.screen === 'quiz' ? state.live : null,
     notice: null,
     hasFinished: false,
+    wanted: null,
   };
 }
 
 export const newestOrNew = (desk: Desk): string => listAssignments(desk)[0]?.id ?? newId();
 
+/** Earlier versions stored the questions of one lesson as the long list with a `topic`. The user has not chosen that list. */
+const storedPlaceSchema = v.pipe(
+  v.object({ ...placeSchema.entries, topic: v.nullish(v.string()) }),
+  v.transform(({ topic, ...place }): Place => (topic ? { ...place, ...withList(place.screen, 'first') } : place)),
+);
+
 function firstPlace(texts: readonly (string | null)[]): Place {
-  const read = texts.map((text) => v.safeParse(v.pipe(v.string(), v.parseJson(), placeSchema), text));
-  return read.find((each) => each.success)?.output ?? { screen: { type: 'first' }, list: 'first', topic: null };
+  const read = texts.map((text) => v.safeParse(v.pipe(v.string(), v.parseJson(), storedPlaceSchema), text));
+  return read.find((each) => each.success)?.output ?? { screen: { type: 'first' }, list: 'first' };
 }
 
 export const show = (store: StudyStore, screen: Screen): void =>
@@ -136,8 +162,7 @@ export const showList = (store: StudyStore): void => show(store, { type: store.g
 export function resume(store: StudyStore, last: RouteTo<'resume'>['last']): void {
   const { screen } = store.getState();
   const isTeachers = screen.type === 'teacher' || screen.type === 'grades';
-  const isList = screen.type === 'first' || screen.type === 'all';
-  if ((last === 'list' && !isList) || (last === 'practice' && isTeachers)) showList(store);
+  if ((last === 'list' && !isList(screen)) || (last === 'practice' && isTeachers)) showList(store);
   else show(store, screen);
 }
 

@@ -7,8 +7,9 @@ import { ScreenTitle } from '../../../../ui/screen/screen-title';
 import { useHeading } from '../../../../ui/screen/use-heading';
 import type { Strip } from '../../../../ui/views/time/strip';
 import { StripPicture } from '../../../../ui/views/time/strip-picture';
+import { planOf } from '../../../practice/model/plan';
 import { readingOf } from '../../../practice/model/progress';
-import { dueOf } from '../../../practice/model/schedule';
+import { calendarAt } from '../../../practice/ui/calendar-at';
 import { UnsavedBar } from '../../../practice/ui/storage-notes';
 import { lessonToRead, stopToRead } from '../../model/reading-on';
 import { type Course, useCourse, usePractise, useProgress } from '../use-course';
@@ -65,11 +66,11 @@ const partsOf = ({ lessons: all, strips }: Course): readonly ShownPart[] =>
 function Onward({ isPhone }: { readonly isPhone: boolean }): JSX.Element {
   const t = useWords();
   const named = useNamed();
-  const { lessons, questions, cardIds } = useCourse();
+  const { lessons, subjects } = useCourse();
   const practise = usePractise();
   const progress = useProgress();
   const next = lessonToRead(progress, lessons);
-  const due = dueOf(progress, [...questions.map(({ id }) => id), ...cardIds], Date.now()).length;
+  const due = planOf({ subjects, progress, calendar: calendarAt(Date.now()) }).open.reviews;
   const goOn = next && (
     <PlaceLink
       to={{ screen: 'lesson', id: next.id, stop: stopToRead(progress, next) }}
@@ -88,9 +89,9 @@ function Onward({ isPhone }: { readonly isPhone: boolean }): JSX.Element {
       >
         {t('course.revise.title')}
       </PlaceLink>
-      {due > 0 && (
-        <Button data-testid="course-due" onClick={() => practise({ lesson: null })}>
-          {t('course.due', { count: due })}
+      {due.length > 0 && (
+        <Button data-testid="course-due" onClick={() => practise({ questions: due })}>
+          {t('course.due', { count: due.length })}
         </Button>
       )}
       {!isPhone && goOn}

@@ -36,7 +36,7 @@ export function Revise({ filter, lesson: id }: ReviseProps): JSX.Element {
   const frequent = frequentOf(all);
   const chosen = {
     frequent: frequent.length > 0 ? frequent : all,
-    missed: all.filter((each) => isMissed(progress, each.id, (at) => calendarAt(at).today)),
+    missed: all.filter((each) => isMissed(progress, each.id, calendarAt(Date.now()).dayOf)),
     all,
   }[filter];
   const title = lesson ? t('course.revise.of', named(lesson)) : t('course.revise.title');
