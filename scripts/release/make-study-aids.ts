@@ -6,6 +6,7 @@ import { addressOf } from '../../src/state/page/routes';
 import { askQuestion } from '../ask-question';
 import type { Made } from './make-lectures';
 import { downloadOf, fillStorage, readStorage } from './page';
+import { advanceClock } from './repeatable-page';
 import { topicBoxes } from './screens';
 import type { Visit } from './with-page';
 
@@ -48,11 +49,14 @@ export async function planInterview(page: Page): Promise<void> {
   await page.keyboard.press('Escape');
 }
 
-/** Asks to be shown the answer of a question. */
+/** Asks to be shown the answer of a question, and again when it returns. */
 async function lookUp(page: Page, link: string, folder: string): Promise<Made[]> {
   const file = 'files/progress-with-shown.json';
   await page.goto(`/${link}`);
   await askQuestion(page, 'who-leads');
+  await page.getByTestId('study-skip').click();
+  await page.getByTestId('study-next').click();
+  await advanceClock(page);
   await page.getByTestId('study-skip').click();
   await page.goto(`/${link}`);
   await (await downloadOf(page, 'study-save')).saveAs(join(folder, file));

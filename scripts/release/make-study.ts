@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
+import { askQuestion } from '../ask-question';
 import { downloadOf, gradeRows, questionMarks, readStorage } from './page';
 import { advanceClock } from './repeatable-page';
 import type { StudySample } from './samples';
@@ -10,6 +11,30 @@ const title = 'Week 3 第三周';
 /** The assignment, then the answers of two students. */
 export const classFiles = ['files/assignment.json', 'files/answers-a.json', 'files/answers-b.json'] as const;
 const progressFile = 'files/progress.json';
+
+/** Explains a question, and then answers it rightly without opening its key points. */
+async function skipPoints(page: Page, folder: string): Promise<readonly StudySample[]> {
+  const file = 'files/progress-with-skipped-points.json';
+  // Seed 1 of the question.
+  await page.evaluate('Math.random = () => 1.5e-6');
+  for (const explains of [true, false]) {
+    await advanceClock(page);
+    await askQuestion(page, 'who-leads');
+    await page.getByTestId('stage').locator('[data-process=S3]').click();
+    await page.getByRole('button', { name: /larger ids are behind/ }).click();
+    if (explains) {
+      await page.getByTestId('study-points').click();
+      for (const point of [0, 1, 2]) await page.getByRole('checkbox').nth(point).check();
+    }
+    await page.getByTestId('study-next').click();
+  }
+  await (await downloadOf(page, 'study-save')).saveAs(join(folder, file));
+  const marks = { 'who-leads': (await questionMarks(page))['who-leads'] ?? '' };
+  return [
+    { name: 'skipped key points in the storage', stored: await readStorage(page), marks },
+    { name: 'a progress file with skipped key points', tab: 'all', files: [file], marks },
+  ];
+}
 
 /** A teacher makes an assignment, two students answer it, and the teacher grades them. */
 export async function makeStudy(visit: Visit, folder: string): Promise<readonly StudySample[]> {
@@ -38,6 +63,7 @@ export async function makeStudy(visit: Visit, folder: string): Promise<readonly 
       halfDone,
       { name: 'progress in the storage', stored: await readStorage(page), marks },
       { name: 'a progress file', tab: 'all', files: [progressFile], marks },
+      ...(await skipPoints(page, folder)),
     ];
   });
   await visit(async (page) => {

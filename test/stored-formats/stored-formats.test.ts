@@ -7,6 +7,7 @@ import * as v from 'valibot';
 import { describe, expect, it } from 'vitest';
 import { contentsOf } from '../../scripts/release/course-contents';
 import { scoresIn } from '../../scripts/release/outputs';
+import { isMissed, levelOf, progressSchema } from '../../src/features/practice/model/progress';
 import { folderOf, submissionSchema } from '../../src/features/practice/model/submission';
 import { answerTo } from '../command-line';
 
@@ -22,6 +23,18 @@ it.each(lectures)('a $kind has its texts, its runs and its answer', async (sampl
 it('a link has its misses', async () => {
   expect(await contentsOf({ kind: 'misses link', link: misses }, folder)).toMatchObject([
     { question: 'Who leads next? 谁？', chosen: 'S1', right: 'S2', practice: ['who-leads'], at: 1798650000000 },
+  ]);
+});
+
+it('progress keeps its skipped key points, and each time that an answer was shown', () => {
+  const text = `{"format":"ensemble-progress","version":1,"interviewAt":null,"shown":[{"question":"b","at":1,"later":[5]}],"attempts":[
+    {"question":"a","seed":1,"at":2,"isRight":true,"said":3,"points":4,"skipsPoints":true},
+    {"question":"a","seed":1,"at":3,"isRight":true,"said":0,"skipsPoints":true}]}`;
+  const progress = v.parse(progressSchema, JSON.parse(text));
+  expect([progress, levelOf(progress, 'a'), isMissed(progress, 'a', () => 0)]).toEqual([
+    JSON.parse(text),
+    'explained',
+    false,
   ]);
 });
 
