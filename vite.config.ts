@@ -2,7 +2,7 @@ import react from '@vitejs/plugin-react';
 import { defineConfig, normalizePath, type Plugin } from 'vite';
 import { VitePWA } from 'vite-plugin-pwa';
 import { contentSecurityPolicy } from './scripts/content-security-policy.mjs';
-import { lessonFolder, offline } from './scripts/offline.mjs';
+import { offline } from './scripts/offline.mjs';
 import { oneFile } from './scripts/one-file/pack-page.mjs';
 import { builtData, isLessonModule } from './scripts/vite-built.mjs';
 import { compiledCatalogues, textChunkName } from './scripts/vite-catalogues.mjs';
@@ -83,7 +83,7 @@ export default defineConfig({
         // Everything that the page needs first is one file, because many small files compress badly.
         codeSplitting: { groups: [{ name: 'first', tags: ['$initial'] }, ...together] },
         chunkFileNames: ({ facadeModuleId, name }) => {
-          if (isLessonModule(facadeModuleId)) return `${lessonFolder}[name]-[hash].js`;
+          if (isLessonModule(facadeModuleId)) return 'assets/lessons/[name]-[hash].js';
           return `assets/${textChunkName(facadeModuleId) ?? publishedName(name)}-[hash].js`;
         },
       },

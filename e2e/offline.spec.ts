@@ -14,8 +14,6 @@ test.use({ serviceWorkers: 'allow' });
 interface Host {
   readonly address: string;
   version: number;
-  /** The path of every request, also those of the service worker. */
-  readonly asked: readonly string[];
   close(): Promise<void>;
 }
 
@@ -23,9 +21,8 @@ interface Host {
 const sendFile = serveStatic('dist', { cacheControl: false, etag: false, lastModified: false });
 
 async function host(origin: string): Promise<Host> {
-  const state = { version: 1, asked: [] };
+  const state = { version: 1 };
   const proxy: Server = createServer(async (request, response) => {
-    state.asked.push(request.url);
     // A second copy is in a subfolder.
     const url = request.url.replace('/2026/', '/');
     const folder = `assets-${state.version}/`;
@@ -94,22 +91,19 @@ test('the page works offline from the first visit on, in both languages, with ev
   await expect(page.getByTestId('notes')).toBeVisible();
 });
 
-test('a first visit loads no lesson, and after a look at the contents every lesson works offline', async ({ page }) => {
-  await visit(page);
-  await toEnd(page);
-  await page.getByTestId('next-in-lesson').waitFor();
-  const lessonsAsked = () => site.asked.filter((path) => path.includes('/lessons/'));
-  expect(lessonsAsked()).toEqual([]);
-  await page.getByTestId('open-course').click();
-  await page.getByTestId('contents').waitFor();
-  const count = await page.locator('[data-mark]').count();
-  const cached = () => page.evaluate(async () => (await (await caches.open('lessons')).keys()).length);
-  await expect.poll(cached, { timeout: 60_000 }).toBe(count);
-  expect(lessonsAsked()).toHaveLength(count);
+test('after a visit to Practise in a subfolder, a lesson and the search work offline in the other language', async ({
+  page,
+}) => {
+  await visit(page, '2026/#study');
   await site.close();
   await page.reload();
+  await pressInHeader(page, 'language-zh-CN');
+  await page.getByTestId('open-course').click();
   await page.getByTestId('lesson-figure-8').click();
   await page.getByTestId('stop-picture').waitFor();
+  await page.keyboard.press('/');
+  await page.getByTestId('find').fill('如何保证幂等性');
+  await page.getByText('怎么保证接口幂等').first().waitFor();
 });
 
 test('a copy keeps its cache when the user visits another one in its parent folder', async ({ page }) => {
@@ -163,6 +157,10 @@ test('each tab takes a new version when its user agrees, and returns to its run 
   await toEnd(page);
   await expect(server(page, 'S5')).toHaveAttribute('data-life', 'down');
   expect(await versionOf(page)).toBe('2');
+
+  await site.close();
+  await page.goto(`${site.address}#lesson=figure-8`);
+  await page.getByTestId('stop-picture').waitFor();
 });
 
 for (const link of ['#future=1', '#study=9.AAAA'])

@@ -17,12 +17,10 @@ function problemsOfWorker(dist) {
   const worker = textOf(dist, 'sw.js');
   if (worker === null) return ['The build has no service worker.'];
   const kept = new Set([...worker.matchAll(/\burl: ?"([^"]+)"|"url": ?"([^"]+)"/g)].map(([, a, b]) => a ?? b ?? ''));
-  const lessons = new Set(JSON.parse(textOf(dist, 'lessons.json') ?? '[]'));
-  const forgotten = sizesOf(dist).filter(({ path }) => !kept.has(path) && !lessons.has(path) && !loadsOnDemand(path));
+  const forgotten = sizesOf(dist).filter(({ path }) => !kept.has(path) && !loadsOnDemand(path));
   const missing = [...kept].filter((path) => !existsSync(join(dist, path)));
   return [
     ...forgotten.map(({ path }) => `The service worker does not cache ${path}.`),
-    ...[...kept].filter((path) => lessons.has(path)).map((path) => `A first visit loads the lesson ${path}.`),
     ...[...kept].filter(loadsOnDemand).map((path) => `A first visit loads ${path}.`),
     ...missing.map((path) => `The service worker caches ${path}, which does not exist.`),
     ...(/\bclients\.claim\(\)/.test(worker) ? [] : ['The service worker does not serve the first visit.']),

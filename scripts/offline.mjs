@@ -1,9 +1,6 @@
 // Makes the page installable, and lets it work without a network.
 
-/** A first visit loads no lesson. The page caches them once the user has opened the course (src/ui/late/keep-offline.ts). */
-export const lessonFolder = 'assets/lessons/';
-
-/** How the folder of pdf.js begins. The page caches it in the same way, at the first PDF. */
+/** How the folder of pdf.js begins. The page caches it at the first PDF (src/ui/late/keep-pdfjs-offline.ts). */
 export const pdfjsPrefix = 'assets/pdfjs-dist-';
 
 /** The name of the math font begins with this. It loads with the first formula, and stays cached. */
@@ -37,20 +34,15 @@ export const offline = {
   },
   includeManifestIcons: false,
   workbox: {
-    // Cache the whole page in both languages.
-    globPatterns: ['**/*.{html,js,css,svg,woff2,wasm}', 'icons/icon-192.png', 'lessons.json'],
+    // Cache the whole page with its lessons, in both languages. A version is active only once it has all of them.
+    globPatterns: ['**/*.{html,js,css,svg,woff2,wasm}', 'icons/icon-192.png'],
     // Other programs use the schemas, not the page.
-    globIgnores: ['schema/**', `${mathFont}*`, `${lessonFolder}**`, `${pdfjsPrefix}*/**`],
+    globIgnores: ['schema/**', `${mathFont}*`, `${pdfjsPrefix}*/**`],
     runtimeCaching: [
       {
         urlPattern: new RegExp(mathFont),
         handler: 'CacheFirst',
         options: { cacheName: 'math-font', matchOptions: { ignoreVary: true } },
-      },
-      {
-        urlPattern: /\/lessons\/[\w-]+\.js$/,
-        handler: 'CacheFirst',
-        options: { cacheName: 'lessons', matchOptions: { ignoreVary: true } },
       },
       {
         urlPattern: new RegExp(`/${pdfjsPrefix}`),

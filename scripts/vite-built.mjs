@@ -2,7 +2,6 @@ import { once } from 'node:events';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { Worker } from 'node:worker_threads';
 import { withNodeBundle } from './node-bundle.mjs';
-import { lessonFolder } from './offline.mjs';
 import { sourceAddresses } from './vite-source-addresses.mjs';
 import { withoutPageParts } from './vite-without-page-parts.mjs';
 
@@ -12,7 +11,7 @@ const maker = fileURLToPath(new URL('../src/app/built/make-files.ts', import.met
 
 /**
  * Makes the data that `src/app/built/built-files.ts` describes. Each file is a module `virtual:built/NAME`, and `virtual:built` has
- * a loader for each. `lessons.json` lists the files of the lessons for offline use.
+ * a loader for each.
  * @type {() => import('vite').Plugin}
  */
 export function builtData() {
@@ -43,10 +42,6 @@ export function builtData() {
       const { moduleGraph, hot } = this.environment;
       for (const [id, module] of moduleGraph.idToModuleMap) if (id.includes(list)) moduleGraph.invalidateModule(module);
       if (/\.(?:md|txt)$/.test(file)) hot.send({ type: 'full-reload' });
-    },
-    generateBundle(_, bundle) {
-      const lessons = Object.keys(bundle).filter((file) => file.startsWith(lessonFolder));
-      this.emitFile({ type: 'asset', fileName: 'lessons.json', source: JSON.stringify(lessons) });
     },
   };
 }

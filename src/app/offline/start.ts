@@ -1,7 +1,7 @@
 import type { PageStore } from '../../state/page/contract';
 import { isOneFile } from '../../state/page/one-file';
 import { unreadLink } from '../../state/page/unread-link';
-import { keepOffline } from '../../ui/late/keep-offline';
+import { keepPdfjsOffline } from '../../ui/late/keep-pdfjs-offline';
 import { reloadPage } from '../../ui/late/reload-page';
 import { whenWhere } from '../when-where';
 import { type Update, updates } from './updates';
@@ -28,6 +28,5 @@ export function startOffline(page: PageStore, window: Window): void {
   whenWhere(page, ({ route }) => route.screen !== 'join' || place.container.controller !== null)
     .then(() => workOffline(place, new URL('sw.js', document.baseURI), offer))
     .catch(() => undefined);
-  void keepOffline(window, 'lessons', 'if kept');
-  void keepOffline(window, 'pdfjs', 'if kept');
+  void keepPdfjsOffline(window, import.meta.env.PDFJS_FOLDER, 'if kept');
 }

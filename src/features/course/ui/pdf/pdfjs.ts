@@ -1,6 +1,6 @@
 // The only file that calls pdf.js.
 import type { PDFDocumentProxy, PDFPageProxy } from 'pdfjs-dist';
-import { keepOffline } from '../../../../ui/late/keep-offline';
+import { keepPdfjsOffline } from '../../../../ui/late/keep-pdfjs-offline';
 import type { TextPiece } from './page-text';
 
 /** In pixels of the device. */
@@ -73,7 +73,7 @@ export async function openPdf(data: Uint8Array): Promise<Pdf | OpeningProblem> {
     await task.destroy();
     return error instanceof Error && error.name === 'PasswordException' ? 'locked' : 'damaged';
   } finally {
-    void keepOffline(window, 'pdfjs', 'from now on');
+    void keepPdfjsOffline(window, import.meta.env.PDFJS_FOLDER, 'from now on');
   }
 }
 

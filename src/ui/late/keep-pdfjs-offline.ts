@@ -1,22 +1,24 @@
 import { isOneFile } from '../../state/page/one-file';
 
+const cacheName = 'pdfjs';
+
 /**
- * Caches a part of this version that a first visit leaves out, and removes that of other versions. `scripts/offline.mjs` makes
- * the service worker answer from the cache of the same name. Without a network or a service worker, nothing changes.
+ * Caches pdf.js, which a first visit leaves out, and removes its other versions. `scripts/offline.mjs` makes the service worker
+ * answer from this cache. Without a network or a service worker, nothing changes.
  */
-export async function keepOffline(
+export async function keepPdfjsOffline(
   window: Window,
-  part: 'lessons' | 'pdfjs',
+  pdfjsFolder: string,
   when: 'from now on' | 'if kept',
 ): Promise<void> {
   if (isOneFile()) return;
   try {
     // In a sandboxed frame, reading `caches` throws.
     const { caches, document, navigator } = window;
-    if (when === 'if kept' && !(await caches.has(part))) return;
-    const cache = await caches.open(part);
+    if (when === 'if kept' && !(await caches.has(cacheName))) return;
+    const cache = await caches.open(cacheName);
     await navigator.serviceWorker.ready;
-    const list = part === 'lessons' ? 'lessons.json' : `${import.meta.env.PDFJS_FOLDER}files.json`;
+    const list = `${pdfjsFolder}files.json`;
     const paths: readonly string[] = await (await fetch(new URL(list, document.baseURI))).json();
     const wanted = paths.map((path) => new URL(path, document.baseURI).href);
     const kept = (await cache.keys()).map(({ url }) => url);

@@ -1,5 +1,5 @@
 import { afterEach, expect, it, vi } from 'vitest';
-import { keepOffline } from './keep-offline';
+import { keepPdfjsOffline } from './keep-pdfjs-offline';
 
 afterEach(() => vi.unstubAllGlobals());
 
@@ -19,9 +19,9 @@ it('caching goes on in the next visit where the network was lost, and only then 
     navigator: { serviceWorker: {} },
   };
   vi.stubGlobal('fetch', async () => Response.json(['assets/a.js', 'assets/b.js', 'assets/c.js']));
-  await keepOffline(window, 'lessons', 'from now on');
+  await keepPdfjsOffline(window, 'assets/', 'from now on');
   expect(names()).toEqual(['old.js', 'a.js']);
-  await keepOffline(window, 'lessons', 'from now on');
+  await keepPdfjsOffline(window, 'assets/', 'from now on');
   expect(names()).toEqual(['a.js', 'b.js', 'c.js']);
   expect(requests).toBe(4);
 });
