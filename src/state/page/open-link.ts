@@ -65,10 +65,14 @@ export function openTool(page: PageStore, { id, address = '' }: Pick<Tool, 'id' 
   page.getState().navigate(route ?? playRoute, { dialog: route === null ? { id } : null });
 }
 
-/** Goes to a stop of the lesson or lecture with this id. The page can still scroll while a dialog covers it, or after the user has left it. */
-export function moveToStop(page: PageStore, id: string, stop: StopName): void {
+/**
+ * Goes to a stop of the lesson or lecture with this id, and returns whether it has. The page can still scroll while a dialog covers it,
+ * or after the user has left it.
+ */
+export function moveToStop(page: PageStore, id: string, stop: StopName): boolean {
   const { where, navigate } = page.getState();
   const { route, dialog } = where;
-  if (dialog !== null || !('stop' in route) || route.id !== id) return;
+  if (dialog !== null || !('stop' in route) || route.id !== id) return false;
   navigate(typeof stop === 'string' ? { screen: 'lesson', id, stop } : { ...route, stop });
+  return true;
 }

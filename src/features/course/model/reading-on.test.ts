@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { noProgress } from '../../practice/model/progress';
-import { lessonToRead, stepAfter } from './reading-on';
+import { noProgress, readingOf } from '../../practice/model/progress';
+import { lessonToRead, stepAfter, stopToRead, withLessonOpened, withReaderMove } from './reading-on';
 
 const lesson = (id, runs, questions = []) => ({
   id,
@@ -42,4 +42,34 @@ it('the contents go on with the last lesson, or with the next one that is not do
     'one',
     undefined,
   ]);
+});
+
+describe('a lesson', () => {
+  const own = { ...lessons[0], stops: [...'abcdef'].map((id) => ({ id })) };
+  /** Opens it at the first of these positions, and scrolls to the others. */
+  const visit = (positions, before = noProgress) =>
+    positions
+      .slice(1)
+      .reduce(
+        (progress, to, i) => withReaderMove(progress, own, { from: positions[i], to, at: 9 }),
+        withLessonOpened(before, own, 9),
+      );
+  const standing = (progress) => [readingOf(progress, 'one').isDone, stopToRead(progress, own)];
+
+  it.each([[[5]], [[4, 5]], [[5, 4, 5]], [[2, 3, 4, 5]], [[5, 3, 1, 0]]])(
+    'is only begun after a link and the stops %j',
+    (positions) => expect(standing(visit(positions))).toEqual([false, 0]),
+  );
+
+  it.each([[[0, 1, 2, 3, 4, 5]], [[0, 2, 5]], [[5, 0, 3, 5]]])('is done after the stops %j', (positions) =>
+    expect(standing(visit(positions))).toEqual([true, 0]),
+  );
+
+  it('goes on where the reader has stopped, also after a link to its end', () => {
+    const later = visit([4, 5], visit([0, 1, 2]));
+    expect(standing(later)).toEqual([false, 'c']);
+    expect(standing(visit([2, 3, 5], later))).toEqual([true, 0]);
+  });
+
+  it('keeps its stored mark', () => expect(standing(visit([3, 4], allDone))).toEqual([true, 0]));
 });

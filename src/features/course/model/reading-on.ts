@@ -21,7 +21,26 @@ export function stopToRead(progress: Progress, lesson: LessonHead): StopName {
   return rank <= 0 ? 0 : (lesson.stopNames[rank]?.[0] ?? 0);
 }
 
-/** The progress of a user who is at this position of a shipped lesson. */
+/** A move within a lesson, between two positions. */
+interface Move {
+  readonly from: number;
+  readonly to: number;
+  readonly at: number;
+}
+
+/** Opening a lesson only begins it, because a link can lead to any stop. */
+export const withLessonOpened = (progress: Progress, lesson: PerformedLesson, at: number): Progress =>
+  withStopRead(progress, lesson, { index: 0, at });
+
+/** A reader's move counts if it goes on from what they have read. After a link to a later stop, the stops before it are still to read. */
+export function withReaderMove(progress: Progress, lesson: PerformedLesson, { from, to, at }: Move): Progress {
+  const reading = readingOf(progress, lesson.id);
+  const previous = lesson.stops[from - 1]?.id ?? null;
+  const hasGap = previous !== null && stopRank(lesson, previous) > (reading ? furthestRank(reading, lesson) : 0);
+  return to > from && !hasGap ? withStopRead(progress, lesson, { index: to, at }) : progress;
+}
+
+/** The progress of a user who has read a shipped lesson up to this position. */
 export function withStopRead(
   progress: Progress,
   lesson: PerformedLesson,

@@ -100,7 +100,7 @@ function Opened({ id, draft, lesson, ...place }: OpenedProps): JSX.Element {
   const refusal = useStore(store, ({ refused }) => ownValue(refused, id));
   const isPresenting = usePresenting(({ isOn }) => isOn) && lesson.stops.length > 0;
   const [problem, setProblem] = useState<Diagnostic | null>(null);
-  const select = (stop: number): void => moveToStop(main, id, stop);
+  const select = (stop: number): void => void moveToStop(main, id, stop);
   const at = useOpenStop({ ...place, lecture, select });
   const take = (next: Draft, stop: number | null): Lecture | null => {
     const refused = keep(desk, id, next);

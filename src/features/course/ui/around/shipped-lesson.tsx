@@ -3,9 +3,12 @@ import { useWords } from '../../../../engine/i18n/use-words';
 import type { StopName } from '../../../../engine/lessons/lesson';
 import { stopIndex, stopNameAt } from '../../../../engine/lessons/stop-names';
 import { moveToStop } from '../../../../state/page/open-link';
+import { usePresenting } from '../../../../state/page/talk/presenting';
 import { buttonClass } from '../../../../ui/controls';
 import { useHeading } from '../../../../ui/screen/use-heading';
-import { withStopRead } from '../../model/reading-on';
+import type { Progress } from '../../../practice/model/progress';
+import type { StudyStore } from '../../../practice/ui/study-store';
+import { withLessonOpened, withReaderMove } from '../../model/reading-on';
 import { LessonView } from '../lesson-view';
 import { type OpenedLesson, useCourse, useFollow } from '../use-course';
 import { Contents } from './late-contents';
@@ -29,14 +32,19 @@ function Opened({ lesson, stop }: { readonly lesson: OpenedLesson; readonly stop
   const [wasMissing, setMissing] = useState(false);
   useHeading(title);
   useEffect(() => {
-    if (index === null) {
-      setMissing(true);
-      return moveToStop(main, id, 0);
-    }
-    const { progress } = store.getState();
-    const next = withStopRead(progress, lesson, { index, at: Date.now() });
-    if (next !== progress) store.setState({ progress: next });
-  }, [main, store, id, lesson, index]);
+    if (index !== null) return;
+    setMissing(true);
+    moveToStop(main, id, 0);
+  }, [main, id, index]);
+  const isReading = usePresenting(({ isOn }) => !isOn);
+  useEffect(() => {
+    if (isReading) changeProgress(store, (progress) => withLessonOpened(progress, lesson, Date.now()));
+  }, [store, lesson, isReading]);
+  const moveTo = (to: number): void => {
+    const hasMoved = moveToStop(main, id, stopNameAt(lesson, to));
+    if (hasMoved && isReading)
+      changeProgress(store, (progress) => withReaderMove(progress, lesson, { from: index ?? 0, to, at: Date.now() }));
+  };
   // Scrolling must not render it again.
   const end = useMemo(() => <LessonEnd lesson={lesson} />, [lesson]);
   const caption = (
@@ -57,12 +65,14 @@ function Opened({ lesson, stop }: { readonly lesson: OpenedLesson; readonly stop
     </PlaceLink>
   );
   return (
-    <LessonView
-      {...{ lesson, caption, tools, follow }}
-      stop={index ?? 0}
-      moveTo={(at) => moveToStop(main, id, stopNameAt(lesson, at))}
-    >
+    <LessonView {...{ lesson, caption, tools, follow, moveTo }} stop={index ?? 0}>
       {end}
     </LessonView>
   );
+}
+
+function changeProgress(store: StudyStore, change: (progress: Progress) => Progress): void {
+  const { progress } = store.getState();
+  const next = change(progress);
+  if (next !== progress) store.setState({ progress: next });
 }
