@@ -119,6 +119,12 @@ describe('the search over all that is shipped', () => {
   it.each(
     Object.entries({
       'locks.which-lock': ['分布式锁的方案和缺点'],
+      'network-splits.idempotence': [
+        '如何保证幂等性',
+        '幂等性设计',
+        '如何保障幂等',
+        'How do you make an API idempotent?',
+      ],
       'placing-a-cluster.majority-lost': ['Raft cluster lost quorum, how to recover'],
       'what-consensus-promises.safety-and-liveness': [
         'What is consensus and why is it hard?',
@@ -175,6 +181,10 @@ describe('the search over all that is shipped', () => {
     ['In your own words, what does the FLP result mean for engineers who build real systems?', /FLP/],
     ['Suppose my ZooKeeper ensemble has four machines, is that any safer than running three of them?', /How many/],
     ['Our database commits the order and afterwards we publish to Kafka, what can go wrong here?', /send the message/],
+    ['如何保证顺序性', /顺序一致性/],
+    ['脑裂怎么搞', /脑裂/],
+    ['how to mitigate split brain', /split brain/],
+    ['lock fairness', /distributed lock/],
     ['为什么说 watch 用起来容易漏掉数据的变更', /Watcher/],
     ['Tell me what an observer is in ZooKeeper and in which situations you would deploy one', /observer/],
   ])('does not mark the answer to the spoken question "%s"', (query, title) => {
@@ -191,6 +201,8 @@ describe('the search over all that is shipped', () => {
     '一致性哈希',
     'What is a B-tree index?',
     '微服务网关限流',
+    '响应式布局',
+    '如何保证线程安全性',
     'how do I bake bread',
     'Why does S1 ask for votes too?',
   ])('marks every result for "%s"', (query) => {

@@ -7,6 +7,7 @@ import {
   isGeneral,
   isIgnored,
   isSmallWord,
+  isSuffix,
   isWordAlone,
   phraseAt,
   sizeUnit,
@@ -14,7 +15,7 @@ import {
   termAt,
   wordPairAt,
 } from './vocabulary';
-import { hasHan, stemsOf, type Token, tokensIn } from './words';
+import { basesOf, hasHan, stemOf, stemsOf, type Token, tokensIn } from './words';
 
 /** A word or a phrase that a query asks for. */
 export interface Wanted {
@@ -44,7 +45,7 @@ export function readQuery(index: SearchIndex, typed: string): Query {
   const tokens = written.map((token, i) => mended(index, token, i === written.length - 1));
   const names = new Set(tokensIn(namesIn(typed).join(' ')).map(({ stem }) => stem));
   const guesses = new Set(tokens.flatMap((token, i) => (token === written[i] ? [] : token.stem)));
-  const wanted = cutIntoWords(index, tokens).map((each): Wanted => {
+  const wanted = withoutSuffixes(cutIntoWords(index, tokens)).map((each): Wanted => {
     // What only resembles a general word can be the subject.
     if (each.terms.some((term) => guesses.has(term))) return { ...each, type: 'word' };
     return each.type === 'word' && each.terms.some((term) => names.has(term)) ? { ...each, type: 'name' } : each;
@@ -56,6 +57,10 @@ export function readQuery(index: SearchIndex, typed: string): Query {
     stems: stemsOf(tokens),
   };
 }
+
+/** 幂等性 asks for 幂等. Its last character would count as a word that no text has. */
+const withoutSuffixes = (words: readonly Wanted[]): readonly Wanted[] =>
+  words.filter(({ type, stems }, i) => !(type === 'rest' && isSuffix(stems) && words[i - 1]?.type === 'word'));
 
 /** The query as the texts would write it. */
 function spelledOut(index: SearchIndex, typed: string): string {
@@ -80,10 +85,15 @@ const namesIn = (typed: string): readonly string[] =>
     ? (typed.match(/[a-z]{3,}/gi) ?? [])
     : Array.from(typed.matchAll(/\b[a-z]+ (?=([A-Z][A-Za-z]{2,}))/g), ([, name = '']) => name);
 
-/** Replaces an unknown word by the most frequent one that it can be a typo of. The last word can also be a beginning. */
+/**
+ * Replaces an unknown word by the one that it derives from, or else by the most frequent one that it can be a typo of. The last word
+ * can also be a beginning.
+ */
 function mended(index: SearchIndex, token: Token, isLast: boolean): Token {
   const { word, isHan } = token;
   if (isHan || isIgnored(word) || synonymWords.has(word) || countOf(index, token.stem) > 0) return token;
+  const base = basesOf(word).find((each) => synonymWords.has(each) || countOf(index, stemOf(each)) > 0);
+  if (base !== undefined) return { ...token, word: base, stem: stemOf(base) };
   const known = [...index.words, ...synonymWords];
   const begun = isLast && !/^\d/.test(word) ? known.filter(([each]) => each.startsWith(word)) : [];
   const meant = begun.length > 0 ? begun : known.filter(([each]) => isTypo(each, word));

@@ -119,5 +119,10 @@ export const isWordAlone = ({ word, isHan }: Token): boolean => isHan && chinese
 export const isSmallWord = ({ word }: Token): boolean =>
   chinese.particles.includes(word) || chinese.small.includes(word);
 
+const suffixes = new Set([...chinese.suffixes].map(stemmed));
+
+/** Whether a Chinese character only makes another part of speech of the word before it, as 性 does. */
+export const isSuffix = (stems: string): boolean => suffixes.has(stems);
+
 /** People ask about these, and an answer must mention them. */
 export const subjects: readonly string[] = `${english.subjects}, ${chinese.subjects}`.split(', ').map(stemmed);

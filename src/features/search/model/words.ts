@@ -75,3 +75,20 @@ export function stemOf(word: string): string {
     .replace(/(..)y$/, '$1i')
     .replace(/(....)is$/, '$1iz');
 }
+
+/** The ending of a noun, and that of its adjective. Only a word that no text has is read this way. */
+const derivations = Object.entries({
+  ness: '',
+  bility: 'ble',
+  ity: '',
+  ency: 'ent',
+  ence: 'ent',
+  ancy: 'ant',
+  ance: 'ant',
+});
+
+/** The adjectives from which a noun can derive: `fair` for `fairness`, and `reentrant` for `reentrancy`. */
+export const basesOf = (word: string): readonly string[] =>
+  derivations.flatMap(([noun, adjective]) =>
+    word.endsWith(noun) && word.length - noun.length >= 4 ? word.slice(0, -noun.length) + adjective : [],
+  );
