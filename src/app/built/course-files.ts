@@ -4,7 +4,7 @@ import { createTranslator } from '../../engine/i18n/translator';
 import { withDrawableCharts } from '../../engine/lessons/check-charts';
 import { listedIn } from '../../engine/lessons/contents';
 import { flashCardsOf } from '../../engine/lessons/flash-cards';
-import { type Lesson, type Part, parts } from '../../engine/lessons/lesson';
+import { type Lesson, type Part, parts, type Stop, type StopName } from '../../engine/lessons/lesson';
 import { inLanguage } from '../../engine/lessons/lesson-text';
 import { openingsOf, questionsOf } from '../../engine/lessons/openings';
 import type { Background } from '../../engine/questions/background';
@@ -41,13 +41,19 @@ export function courseFiles(library: Library, homes: ReadonlyMap<string, string>
     ...Object.fromEntries(lessons.map((lesson) => [`lessons/${lesson.id}`, fileOf(lesson)])),
     cards,
     outline: {
-      lessons: lessons.map(({ stops: _stops, sources: _sources, ...head }) => head),
+      lessons: lessons.map(({ stops, sources: _sources, ...head }) => ({
+        ...head,
+        questionStops: questionStopsOf(stops),
+      })),
       questions: questions.map(({ id, edition }) => ({ id, edition })),
       subjects: subjectsOf({ questions, cards, lessons }).map(({ id, part, rank }) => ({ id, part, rank })),
       strips: Object.fromEntries(parts.map((part) => [part, stripOfPart(part, library)])),
     },
   };
 }
+
+const questionStopsOf = (stops: readonly Stop[]): Readonly<Record<string, StopName>> =>
+  Object.fromEntries(stops.flatMap((stop) => questionsOf([stop]).map((question) => [question, stop.id ?? 0])));
 
 /** Of its runs, it shows the one that the entrance offers first. */
 function stripOfPart(part: Part, library: Library): Strip | null {

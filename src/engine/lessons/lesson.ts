@@ -46,6 +46,8 @@ export interface LessonHead {
   readonly deeper: readonly Link[];
   /** Of the stops that have an id, in their order. */
   readonly stopNames: readonly StopNames[];
+  /** By the id of a question, the stop that shows its key points. The build adds it, because the page lists lessons without their stops. */
+  readonly questionStops?: Readonly<Record<string, StopName>>;
 }
 
 /** An id, or the position from 0 that the stop had before stops had ids. */

@@ -1,6 +1,6 @@
 import { type JSX, type ReactNode, useMemo } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
-import { plainText } from '../../../engine/lessons/lesson';
+import { plainText, type StopName } from '../../../engine/lessons/lesson';
 import type { KeyPoints } from '../../../engine/lessons/stop-text';
 import { Check } from '../../../ui/controls';
 import { Chevron } from '../../../ui/controls/chevron';
@@ -75,7 +75,11 @@ export function KeyPointsPage({ keyPoints, figure, tick, children, ...paper }: K
         <div className="study-onward">
           {children}
           {subject?.lesson && (
-            <RouteLink main={main} to={{ screen: 'lesson', id: subject.lesson.id, stop: 0 }} data-testid="study-lesson">
+            <RouteLink
+              main={main}
+              to={{ screen: 'lesson', id: subject.lesson.id, stop: stopOf(subject) }}
+              data-testid="study-lesson"
+            >
               {t('course.onward.lesson', { title: lessonName(subject.lesson) })} <Chevron />
             </RouteLink>
           )}
@@ -84,6 +88,10 @@ export function KeyPointsPage({ keyPoints, figure, tick, children, ...paper }: K
     </QuestionPaper>
   );
 }
+
+/** Where its lesson has it. A question that the lesson only lists leads to the start. */
+const stopOf = ({ id, source, lesson }: Subject): StopName =>
+  source.kind === 'card' ? source.stop : (lesson?.questionStops?.[id] ?? 0);
 
 /** The page may have scrolled to the button that has led here. */
 function beginAt(heading: HTMLElement | null): void {
