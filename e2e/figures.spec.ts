@@ -106,14 +106,17 @@ test('key points lead to their lesson, and back by a link and by Back, also afte
     () => page.goBack(),
     () => tapInSight(page.getByTestId('course-back')),
     async () => {
-      for (const stop of [2, 5])
-        await page.locator(`[data-stop="${stop}"]`).getByTestId('lesson-option').first().click();
+      const option = page.locator('[data-stop="2"]').getByTestId('lesson-option').first();
+      await option.click();
+      await page.reload();
+      await expect(option).toHaveAttribute('aria-pressed', 'true');
+      await page.locator('[data-stop="5"]').getByTestId('lesson-option').first().click();
       await page.getByTestId('lesson-to-round').click();
     },
   ];
   for (const goBack of ways) {
     await tapInSight(page.getByRole('link', { name: /^Lesson: .*design/i }));
-    await expect(page.getByTestId('lesson')).toBeVisible();
+    await expect(page.locator('[data-stop][aria-current] h2')).toContainText(/lock service/i);
     await page.reload();
     await expect(page.getByTestId('lesson')).toBeVisible();
     await goBack();

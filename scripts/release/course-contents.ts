@@ -19,6 +19,7 @@ import { readClass, readEarlierCounts } from '../../src/features/class/model/cla
 import { countsOf } from '../../src/features/class/model/counts';
 import { missesIn, unpackMisses } from '../../src/features/class/model/misses';
 import { seatSchema } from '../../src/features/class/model/phone';
+import { answersIn, answersKey } from '../../src/features/course/model/lesson-answers';
 import { unpackLecture } from '../../src/features/lecture/model/lecture-link';
 import { readLectures } from '../../src/features/lecture/model/lecture-shelf';
 import { lectureFile, performSource } from '../../src/features/lecture/model/open-lecture';
@@ -49,6 +50,8 @@ export async function contentsOf(
     case 'lesson progress':
     case 'progress file':
       return progress().lessons ?? null;
+    case 'lesson answers':
+      return answersIn(shelf.readText(answersKey(name)));
     case 'shown questions':
       return progress().shown ?? null;
     case 'interview': {

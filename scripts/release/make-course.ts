@@ -95,19 +95,33 @@ export function withContents(made: readonly Made[], folder: string): Promise<rea
 async function readLessons(page: Page, [done, begun]: readonly Made[], folder: string): Promise<readonly Made[]> {
   assert(done !== undefined && begun !== undefined, 'the course has two lessons');
   const marks = { [done.name]: 'done', [begun.name]: 'begun' };
-  for (const link of [done.link, addressOf({ screen: 'lesson', id: begun.name, stop: 1 })]) {
-    await page.goto('about:blank');
-    await page.goto(`/${link}`);
-    await page.getByTestId('stop-picture').waitFor();
-  }
+  await openLesson(page, done.name);
+  const onward = page.getByTestId('lesson-skip').or(page.getByTestId('lesson-next')).first();
+  await page.getByTestId('lesson-option').first().click();
+  while ((await onward.getAttribute('data-testid')) === 'lesson-skip') await onward.click();
+  await scrollToStop(page.locator('[data-stop]').last());
+  await openLesson(page, begun.name);
+  await scrollToStop(page.locator('[data-stop]').nth(1));
   const stored = await readStorage(page);
   await page.goto('/#practise=all');
   const file = 'files/progress-with-lessons.json';
   await (await downloadOf(page, 'study-save')).saveAs(join(folder, file));
   return [
     { kind: 'lesson progress', name: 'two lessons', stored, link: '#course', marks },
+    { kind: 'lesson answers', name: done.name, stored, link: '#course' },
     { kind: 'progress file', name: 'two lessons', file, link: '#study', marks },
   ];
+}
+
+async function openLesson(page: Page, id: string): Promise<void> {
+  await page.goto('about:blank');
+  await page.goto(`/${addressOf({ screen: 'lesson', id, stop: 0 })}`);
+  await page.getByTestId('stop-picture').waitFor();
+}
+
+async function scrollToStop(stop: Locator): Promise<void> {
+  await stop.evaluate((section) => section.scrollIntoView());
+  await stop.and(stop.page().locator('[aria-current]')).waitFor();
 }
 
 /**

@@ -68,7 +68,7 @@ export interface StudySample {
 
 export interface CourseSample {
   readonly kind:
-    | `lesson ${'link' | 'progress'}`
+    | `lesson ${'link' | 'progress' | 'answers'}`
     | `lecture ${'file' | 'link' | 'record'}`
     | 'typed lesson'
     | 'flash cards'

@@ -174,7 +174,7 @@ const table: Readonly<Record<string, readonly string[]>> = {
   ],
   'features/practice/model/read-workbook': [...engine('kernel sharing questions'), 'fflate', 'read-excel-file'],
   'features/practice/ui': [...belowFeatureUi, 'valibot'],
-  'features/course/model': [...belowPlayer, ...engine('questions lessons'), ...models('practice')],
+  'features/course/model': [...belowPlayer, ...engine('questions lessons'), ...models('practice'), 'valibot'],
   'features/course/ui/lesson/typeset': [...engine('kernel lessons'), 'temml', '@fontsource/stix-two-math'],
   'features/course/ui/pdf/pdfjs': ['ui', 'pdfjs-dist'],
   'features/lecture/model': [

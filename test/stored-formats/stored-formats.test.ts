@@ -38,6 +38,12 @@ it('progress keeps its skipped key points, and each time that an answer was show
   ]);
 });
 
+it('a lesson has its answers', async () => {
+  const stored = { localStorage: { 'ensemble.answers:figure-8': '{"a":1,"b":"shown","c":null}' } };
+  const sample = { kind: 'lesson answers', name: 'figure-8', link: '#course', stored };
+  expect(await contentsOf(sample, folder)).toEqual({ a: 1, b: 'shown', c: null });
+});
+
 it('a stored row of Moodle’s zip keeps its student', () => {
   const row = '{"file":"a.zip","line":1,"code":"","beside":"Cy","who":{"name":"Cy","ids":{},"participant":"9001"}}';
   expect(folderOf(v.parse(submissionSchema, JSON.parse(row)))).toBe('Cy_9001');

@@ -3,6 +3,7 @@ import { useWords } from '../../../engine/i18n/use-words';
 import { titleOf } from '../../../engine/lessons/lesson-text';
 import type { PerformedLesson } from '../../../engine/lessons/perform-lesson';
 import type { Diagnostic } from '../../../engine/scenario/problem';
+import { crc32 } from '../../../engine/trace-formats/crc32';
 import { isOneFile } from '../../../state/page/one-file';
 import { moveToStop } from '../../../state/page/open-link';
 import type { RouteTo } from '../../../state/page/route';
@@ -70,6 +71,7 @@ function Opened({ lesson, code, stop }: Place & { readonly lesson: PerformedLess
     else if (lesson.pdf !== pdf.id) return { tone: 'error', text: t('lecture.pdf.other', { name: pdf.name }) };
     return null;
   });
+  const answers = useMemo(() => ({ name: `link-${crc32(code)}`, isResumed: false }), [code]);
   const tools = (
     <>
       <Button data-testid="lecture-copy" onClick={() => setProblem(beginLecture(desk, lectureOf(lesson)))}>
@@ -85,6 +87,7 @@ function Opened({ lesson, code, stop }: Place & { readonly lesson: PerformedLess
     <LessonView
       {...{ lesson, stop, tools, follow }}
       caption={t('lecture.caption.linked')}
+      answers={answers}
       moveTo={(at) => moveToStop(desk.main, code, at)}
     />
   );

@@ -6,7 +6,7 @@ import { moveToStop } from '../../../../state/page/open-link';
 import { usePresenting } from '../../../../state/page/talk/presenting';
 import { buttonClass } from '../../../../ui/controls';
 import { useHeading } from '../../../../ui/screen/use-heading';
-import type { Progress } from '../../../practice/model/progress';
+import { type Progress, readingOf } from '../../../practice/model/progress';
 import type { StudyStore } from '../../../practice/ui/study-store';
 import { withLessonOpened, withReaderMove } from '../../model/reading-on';
 import { LessonView } from '../lesson-view';
@@ -45,11 +45,12 @@ function Opened({ lesson, stop }: { readonly lesson: OpenedLesson; readonly stop
     if (hasMoved && isReading)
       changeProgress(store, (progress) => withReaderMove(progress, lesson, { from: index ?? 0, to, at: Date.now() }));
   };
+  // A student who repeats a lesson wants to predict again.
+  const answers = { name: id, isResumed: readingOf(store.getState().progress, id)?.isDone !== true };
   // Scrolling must not render it again.
   const end = useMemo(() => <LessonEnd lesson={lesson} />, [lesson]);
   const caption = (
     <>
-      <WayBack />
       {wasMissing && <span role="alert">{t('course.missing.stop', { count: stops.length })}</span>}
       {t('course.lesson.caption', { part: t(`course.part.${part}`), number, all: lessons.length })}
     </>
@@ -65,7 +66,7 @@ function Opened({ lesson, stop }: { readonly lesson: OpenedLesson; readonly stop
     </PlaceLink>
   );
   return (
-    <LessonView {...{ lesson, caption, tools, follow, moveTo }} stop={index ?? 0}>
+    <LessonView {...{ lesson, caption, tools, follow, moveTo, answers }} stop={index ?? 0} wayBack={<WayBack />}>
       {end}
     </LessonView>
   );

@@ -3,7 +3,6 @@ import {
   type JSX,
   memo,
   type ReactNode,
-  useCallback,
   useDeferredValue,
   useLayoutEffect,
   useMemo,
@@ -20,6 +19,7 @@ import { PageProvider, usePage } from '../../../../state/page/use-page';
 import { useLanguageOf } from '../../../../ui/controls/in-language';
 import { useMeasures } from '../../../../ui/layout/measures';
 import { ScreenTitle } from '../../../../ui/screen/screen-title';
+import type { Choice } from '../../model/lesson-answers';
 import { PagesAhead } from '../pdf/pages-ahead';
 import { PdfPage, PdfText } from '../pdf/pdf-page';
 import { OnGoalReached } from '../picture/stop-headline';
@@ -31,7 +31,8 @@ import { ToPicture, ToText } from './picture-links';
 import { pinnedPicture } from './pinned-picture';
 import { ResponsesContext } from './prose';
 import { SourceList } from './source-list';
-import { type Choice, isTurnedBy, StopSection } from './stop-section';
+import { isTurnedBy, StopSection } from './stop-section';
+import { type AnswerStorage, useChoices } from './use-choices';
 import { useReadingLine } from './use-reading-line';
 
 export interface LessonReaderProps {
@@ -42,18 +43,18 @@ export interface LessonReaderProps {
   follow(link: Link): void;
   /** Above the title. */
   readonly caption: ReactNode;
+  /** A link. It is above the stop at which the lesson opens, so that the reader sees it. */
+  readonly wayBack?: ReactNode;
+  readonly answers?: AnswerStorage;
   /** Beside the buttons that present and print the lesson. */
   readonly tools?: ReactNode;
   /** What follows the last stop. */
   readonly children?: ReactNode;
 }
 
-/** By the route of a stop with a chart. A reader who comes back from the run of a dot must find the dots again. */
-const choicesAtChart = new WeakMap<object, Readonly<Record<number, Choice | undefined>>>();
-
 /** The text scrolls, the picture stays, and the run follows the text. */
 export function LessonReader(props: LessonReaderProps): JSX.Element {
-  const { lesson, stop, moveTo, follow, caption, tools, children } = props;
+  const { lesson, stop, moveTo, follow, caption, wayBack, tools, answers, children } = props;
   const measures = useMeasures(false);
   const { kind } = measures;
   const pinned = useMemo(() => pinnedPicture(measures), [measures]);
@@ -61,15 +62,9 @@ export function LessonReader(props: LessonReaderProps): JSX.Element {
   const language = usePage((page) => page.language);
   const languageOf = useLanguageOf();
   const title = titleOf(lesson, language);
-  const route = usePage((page) => page.where.route);
-  const [choices, setChoices] = useState(choicesAtChart.get(route) ?? {});
-  if (lesson.stops[stop]?.chart) choicesAtChart.set(route, choices);
-  const [solved, setSolved] = useState<readonly PerformedStop[]>([]);
-  const solve = useCallback(
-    (task: PerformedStop) => setSolved((all) => (all.includes(task) ? all : [...all, task])),
-    [],
-  );
-  const isAnswered = (at: number): boolean => at in choices || solved.some((task) => task === lesson.stops[at]);
+  const { choices, solve, choose: setChoice } = useChoices(lesson, stop, answers);
+  const isAnswered = (at: number): boolean => at in choices;
+  const [arrival] = useState(stop);
   const [pointed, point] = useState<string | null>(null);
   const [furthest, setFurthest] = useState(stop);
   if (stop > furthest) setFurthest(stop);
@@ -82,7 +77,7 @@ export function LessonReader(props: LessonReaderProps): JSX.Element {
   const shown = useDeferredValue(stop, stop === 0 && kind !== 'phone' ? -1 : stop);
   const present = lesson.stops[shown];
   const choose = (at: number, choice: Choice | undefined): void => {
-    setChoices({ ...choices, [at]: choice });
+    setChoice(at, choice);
     goTo(at);
   };
   const isTall = (at: number): boolean | undefined => {
@@ -137,7 +132,10 @@ export function LessonReader(props: LessonReaderProps): JSX.Element {
       {isAbove && picture}
       <article ref={text} className="lesson-text">
         <header>
-          <p>{caption}</p>
+          <p>
+            {arrival === 0 && wayBack}
+            {caption}
+          </p>
           <ScreenTitle lang={languageOf(title)}>{title}</ScreenTitle>
           <div className="lesson-tools">
             <LessonTools lesson={lesson} isInMenu={kind === 'phone'} />
@@ -157,6 +155,7 @@ export function LessonReader(props: LessonReaderProps): JSX.Element {
               aria-current={i === stop ? 'step' : undefined}
               onClickCapture={() => goTo(i)}
             >
+              {i > 0 && i === arrival && wayBack}
               <StopSection stop={each} choice={choices[i]} choose={(choice) => choose(i, choice)} />
               {each.page !== undefined && <PdfText pdf={lesson.pdf} page={each.page} />}
               {hasPicture(each) && <ToPicture />}

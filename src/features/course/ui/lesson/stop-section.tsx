@@ -6,11 +6,9 @@ import type { PerformedStop } from '../../../../engine/lessons/perform-lesson';
 import { usePage } from '../../../../state/page/use-page';
 import { Button } from '../../../../ui/controls';
 import { useLanguageOf } from '../../../../ui/controls/in-language';
+import type { Choice } from '../../model/lesson-answers';
 import { KeyPointList, StopTable } from './key-points';
 import { HeadingText, Phrases, Prose } from './prose';
-
-/** What the reader has chosen at a stop: an option or a run by its number, or just to be shown. */
-export type Choice = number | 'shown';
 
 export const isTurnedBy = (stop: PerformedStop, choice: Choice | undefined): boolean =>
   stop.kind === 'break' ? choice === 1 : choice !== undefined;
