@@ -47,7 +47,7 @@ export function practiseThese(study: LearnersStudy & Pick<Study, 'seed'>, ids: r
   const { store } = study;
   const round = unfinishedRound(learnerOf(study));
   if (ids.length === 0) return showList(store);
-  if (!round?.items.some(({ result }) => result === null)) return beginPractice(study, ids);
+  if (round === undefined) return beginPractice(study, ids);
   showPractice(store, round);
   store.setState({ wanted: ids });
 }
