@@ -15,6 +15,7 @@ const progressFile = 'files/progress.json';
 /** Explains a question, and then answers it rightly without opening its key points. */
 async function skipPoints(page: Page, folder: string): Promise<readonly StudySample[]> {
   const file = 'files/progress-with-skipped-points.json';
+  await page.goto('/#practise=all');
   // Seed 1 of the question.
   await page.evaluate('Math.random = () => 1.5e-6');
   for (const explains of [true, false]) {
