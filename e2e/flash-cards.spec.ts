@@ -24,4 +24,7 @@ test('a missed flash card is due on the next day, and the deck for Anki has it',
   for (const point of [0, 1, 2, 3]) await page.getByRole('checkbox').nth(point).check();
   await page.getByTestId('study-next').click();
   await expect(entry).toHaveAttribute('data-mark', 'explained');
+  await askQuestion(page, 'network-splits.what-cap-says');
+  await page.getByTestId('study-skip').click();
+  await expect(page.getByText('It comes back in this round.')).toBeVisible();
 });

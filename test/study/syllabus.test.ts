@@ -31,6 +31,8 @@ function planned(scope) {
   const plan = planOf({ progress: { ...dated, scope }, subjects, calendar });
   return [plan.today, ...plan.laterDays()].flatMap(({ fresh }) => fresh);
 }
+const listed = (progress) =>
+  idsOf(chosenOf({ list: 'first', subjects, progress, plan: planOf({ progress, subjects, calendar }) }));
 
 describe('practice', () => {
   it('plans every key point of every lesson', () => {
@@ -49,8 +51,13 @@ describe('practice', () => {
   it('has only what has a rank, in that order, in a plan that was stored without topics', () => {
     const ranked = [...questions, ...cards].filter(({ first }) => first !== null).sort((a, b) => a.first - b.first);
     expect(planned(undefined)).toEqual(idsOf(ranked));
-    const listed = chosenOf({ list: 'first', subjects, progress: dated });
-    expect(idsOf(listed).toSorted()).toEqual(idsOf(ranked).toSorted());
+    expect(listed(dated).toSorted()).toEqual(idsOf(ranked).toSorted());
+  });
+
+  it('lists a rare question with the frequent ones once it is reviewed with them', () => {
+    const { id } = subjects.find(({ isFrequent }) => !isFrequent);
+    const progress = { ...dated, attempts: [{ question: id, seed: 1, at: 0, isRight: true, said: 4 }] };
+    expect(listed(progress).toSorted()).toEqual([...listed(dated), id].toSorted());
   });
 
   it('has a title and the same number of points on a flash card in each language', () => {

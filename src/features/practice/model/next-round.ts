@@ -28,9 +28,9 @@ export interface NextRound {
 /** The list that the user has last chosen in the menu. */
 export const storedList = (progress: Progress): QuestionListName => (scopeOf(progress).isAll ? 'all' : 'first');
 
-/** The subjects of the list: the frequent ones or all, in the chosen topics. */
-export const chosenOf = ({ list, subjects, progress }: Learner): readonly Subject[] =>
-  inTopics(progress, subjects).filter(({ isFrequent }) => isFrequent || list === 'all');
+/** The subjects of the list: the frequent ones or all, in the chosen topics. A rare one that the user has met returns, so it counts too. */
+export const chosenOf = ({ list, subjects, progress, plan }: Learner): readonly Subject[] =>
+  inTopics(progress, subjects).filter(({ id, isFrequent }) => isFrequent || list === 'all' || plan.dueDays.has(id));
 
 /** The subjects of the list that the user has never seen, the most often asked first. */
 export const unseenOf = (learner: Learner): readonly string[] =>

@@ -26,7 +26,10 @@ export function CardView({ card, name, round, item }: CardProps): JSX.Element {
   const keyPoints = keyPointsIn(card, useSpeech().language);
   const { title, points } = keyPoints;
   const tick = (said: number[]): void => tickPoints(study.store, name, round, said);
-  const corner = <Return item={item} round={round} />;
+  const count = pointsNeeded(points.length);
+  // A missed card joins the round again only when the user leaves it.
+  const ahead = item.said !== undefined && item.said.length < count ? withRepeat(round, { id: item.id }) : round;
+  const corner = <Return item={item} round={ahead} />;
   if (item.said === undefined)
     return (
       <QuestionPaper {...{ round, title, corner }} lead={t('study.explain.aloud')}>
@@ -41,9 +44,6 @@ export function CardView({ card, name, round, item }: CardProps): JSX.Element {
         </div>
       </QuestionPaper>
     );
-  const count = pointsNeeded(points.length);
-  // A missed card can still join the round.
-  const { items } = item.said.length < count ? withRepeat(round, { id: item.id }) : round;
   return (
     <KeyPointsPage
       {...{ round, keyPoints, corner }}
@@ -52,7 +52,7 @@ export function CardView({ card, name, round, item }: CardProps): JSX.Element {
       tick={item.isLookedUp ? null : tick}
     >
       <Button kind="primary" data-testid="study-next" onClick={() => finishCard(study, name, points.length)}>
-        {t(round.position + 1 < items.length ? 'study.next' : 'study.finish')}
+        {t(round.position + 1 < ahead.items.length ? 'study.next' : 'study.finish')}
       </Button>
     </KeyPointsPage>
   );

@@ -2,9 +2,8 @@ import type { JSX } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import { ScreenTitle } from '../../../ui/screen/screen-title';
 import { interviewDayOf } from '../model/calendar';
-import { chosenOf, type Learner } from '../model/next-round';
+import { chosenOf, type Learner, storedList } from '../model/next-round';
 import { changeIn, type Outlook, outlookOf } from '../model/outlook';
-import { inScope } from '../model/plan';
 import { type Level, levelOf } from '../model/progress';
 import { useStudyState } from './use-study';
 import { useWhen } from './use-when';
@@ -12,12 +11,12 @@ import { useWhen } from './use-when';
 /** What the last round has changed, what is left, and how far the user has come. */
 export function HomeHeadline({ learner }: { readonly learner: Learner }): JSX.Element {
   const t = useWords();
-  const { progress, subjects, round, calendar } = learner;
+  const { progress, round, calendar } = learner;
   const change = useStudyState((state) => state.hasFinished) && round && changeIn(round, progress);
   const outlook = outlookOf(learner);
   const interviewDay = interviewDayOf(progress, calendar);
   // An address can show another list than the plan has, and the headline speaks of the plan.
-  const counted = interviewDay === null ? chosenOf(learner) : inScope(progress, subjects);
+  const counted = chosenOf(interviewDay === null ? learner : { ...learner, list: storedList(progress) });
   const all = counted.map(({ id }) => levelOf(progress, id));
   const countOf = (level: Level): number => all.filter((each) => each === level).length;
   const hasBoth = outlook.kind === 'today' && outlook.fresh > 0 && outlook.repeated > 0;
