@@ -57,7 +57,7 @@ describe('the election after a point', () => {
       'S4 leads. Uncommitted write 1.1 is lost.',
     ]);
     expect(textsOf((await timedPoint(player, 'one-follower')).keys)).toContainEqual(
-      expect.stringMatching(/newest log/),
+      expect.stringMatching(/better vote overturns/),
     );
     player.setState({ isTalk: true });
     expect(playedRun(player.getState())).toBe(toldRun(player.getState()));

@@ -104,16 +104,17 @@ it.each([
 });
 
 it('compares a new favourite with the one that it overtakes', () => {
-  const { lines } = storyOf(
+  const { lines, english } = storyOf(
     withClient,
     `S5 create /a 2; run 9076877us; S5 create /b 3; run 4366920us; start C1; run 27608us
     partition S4 S5 / S1 S2 S3 C1; run 9998297us; crash S5; run 3444247us; heal; start S5; run 27920us
     crash S3; run 10189us; start S3; run 662891us`,
   );
-  expect(lines.filter((line) => line.includes('beats')).slice(-2)).toEqual([
+  expect(lines.filter((line) => /beats|overturns/.test(line)).slice(-2)).toEqual([
     'S2 beats S5 in the vote: newer epoch.',
-    'S4 beats S2 in the vote: equal logs, larger id.',
+    'S4’s late, better vote overturns the majority for S2.',
   ]);
+  expect(english).toContain('S2 had enough votes, but had not won yet. S4 has the larger id.');
 });
 
 it('says which writes only open a session', () => {
