@@ -74,9 +74,10 @@ it('the key points of every question and card link to its lesson, and have no st
   // Some figures need parts that only the app can load.
   const questions = opened.questions.map((question) => ({ ...question, figure: null }));
   const study = { ...opened, questions, figures: { heads: { en: {} } } };
-  for (const { id, lesson } of subjectsOf(study)) {
+  for (const { id, lesson, source } of subjectsOf(study)) {
     const markup = await keyPointsMarkup(study, id);
-    expect(markup, id).toContain(`href="#lesson=${lesson.id}"`);
+    const stop = source.kind === 'card' ? `&amp;stop=${source.stop}` : '';
+    expect(markup, id).toContain(`href="#lesson=${lesson.id}${stop}"`);
     expect(markup, id).toContain('type="checkbox"');
     expect(markup, id).not.toContain('study-stage');
   }
