@@ -1,7 +1,6 @@
 // Compares the last sentence of an election with the votes, timers and messages of its run.
 import { actorOf, arrivalIn, worldAt } from '../../../src/engine/kernel/run';
 import { slice, toArray } from '../../../src/engine/kernel/vector';
-import { lastPosition } from '../../../src/protocols/raft/model/log';
 import { idOf } from './told-sentences';
 
 /** The milestones with which servers have begun to lead. In ZooKeeper, every server reaches `leaderElected`. */
@@ -109,7 +108,10 @@ export const winners = {
   'raft.story.won.first': ofWin(isFirstToTimeOut),
   'raft.story.won.onlyLog': ofWin(({ past, win, steps }) => {
     const { processes } = worldAt(past, win.step - 1);
-    const endOf = (id) => lastPosition(processes.find((each) => each.id === id).disk.stable.log);
+    const endOf = (id) => {
+      const { base, entries } = processes.find((each) => each.id === id).disk.stable.log;
+      return { term: (toArray(entries).at(-1) ?? base).term, index: base.index + entries.length };
+    };
     const { voters } = steps.at(-1).effects.find(({ rule }) => rule === 'majority-voted').facts;
     const own = endOf(win.process);
     const isOlder = ({ term, index }) => (own.term - term || own.index - index) > 0;

@@ -50,7 +50,9 @@ it('says "not decided" beyond its budget, and warns of nothing', async () => {
   const fields = withLogs('1 / 1 / 2 / 2 / 40 40 / 40 41');
   expect(await explained(fields)).toMatchObject({ status: 0, impossible: [], canOccur: 'not decided' });
   expect((await answerTo(['explain', scenarioFile(fields)])).output).toContain('not decided');
-  expect((await answerTo(['run', scenarioFile(fields, 'run 1ms')])).errors).toEqual([]);
+  // Older terms would get a warning of their own.
+  const disks = Object.fromEntries(Object.entries(fields.disks).map(([name, disk]) => [name, { ...disk, term: 41 }]));
+  expect((await answerTo(['run', scenarioFile({ ...fields, disks }, 'run 1ms')])).errors).toEqual([]);
 });
 
 it.each([
