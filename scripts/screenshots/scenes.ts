@@ -142,7 +142,10 @@ export const scenes: Readonly<Record<string, Scene>> = {
     await page.getByTestId('class-votes').first().waitFor();
   },
   async homework(page) {
+    // The list of assignments and the ticked question must both fit.
+    await page.setViewportSize({ width: 1440, height: 1060 });
     await page.goto('/#homework');
+    await page.getByLabel('Title', { exact: true }).fill('Week 3: elections');
     await page.getByText(/^Electing a leader \(/).click();
     await page.getByLabel('How does ZooKeeper elect a leader?').first().check();
     await page.getByTestId('share-assignment').waitFor();
