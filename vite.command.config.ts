@@ -17,14 +17,16 @@ function executable(): Plugin {
   return { name: 'executable', writeBundle: ({ dir = '' }) => chmodSync(resolve(dir, 'ensemble.js'), 0o755) };
 }
 
-/** The command finds the worker by its name, and QuickJS finds its WebAssembly next to itself. */
-function sandboxFiles(): Plugin {
+/** The command finds its workers by their names, and QuickJS finds its WebAssembly next to itself. */
+function workerFiles(): Plugin {
   const wasm = createRequire(import.meta.url).resolve('@jitl/quickjs-wasmfile-release-sync/wasm');
   return {
-    name: 'sandbox-files',
+    name: 'worker-files',
     buildStart() {
-      const id = resolve(this.environment.config.root, 'src/cli/sandbox-worker.ts');
-      this.emitFile({ type: 'chunk', id, fileName: 'sandbox-worker.js' });
+      for (const name of ['sandbox-worker', 'progress-worker']) {
+        const id = resolve(this.environment.config.root, `src/cli/${name}.ts`);
+        this.emitFile({ type: 'chunk', id, fileName: `${name}.js` });
+      }
       this.emitFile({ type: 'asset', fileName: basename(wasm), source: readFileSync(wasm) });
     },
   };
@@ -34,7 +36,7 @@ export default defineConfig({
   plugins: [
     sourceAddresses(relativeAddress),
     withoutPageParts(),
-    sandboxFiles(),
+    workerFiles(),
     licences(copiedLibraries),
     executable(),
   ],

@@ -180,7 +180,7 @@ test('an animation has the announced frames, shows progress, and can be cancelle
   // During an export, no other export can start, but the page still responds.
   await page.getByTestId('export-tab-steps').click();
   await expect(page.getByTestId('export-trace')).toHaveAttribute('aria-disabled', 'true');
-  await page.getByTestId('export-cancel').click();
+  await page.getByTestId('progress-button').click();
   await expect(page.getByTestId('export-said')).toHaveText('Cancelled. The page has saved nothing.');
 
   await chooseSteps(page, 20, 32);

@@ -23,3 +23,23 @@ test('a link opens a trace from the same server, and reports an error for anothe
   await page.goto('/#trace=%');
   await expect(notice(page)).toContainText('%');
 });
+
+test('cancelling a long replay keeps the current run', async ({ page }) => {
+  await openPage(page);
+  await toEnd(page);
+  await command(page, 'crash S1');
+  const { text } = await exported(page, 'trace');
+  await page.route('**/long.txt', (route) => route.fulfill({ body: 'run 10ms\n'.repeat(4000) }));
+  // This clock makes every computer slow.
+  await page.evaluate(() => {
+    let now = performance.now();
+    performance.now = () => (now += 100);
+    location.hash = '#trace=long.txt';
+  });
+  const dialog = page.getByRole('dialog', { name: 'Replaying a long run' });
+  await expect(dialog.getByRole('progressbar')).toHaveAttribute('value', /^0\./);
+  await dialog.getByRole('button', { name: 'Cancel' }).click();
+  await expect(notice(page)).toContainText('You cancelled');
+  await page.evaluate('delete performance.now');
+  expect((await exported(page, 'trace')).text).toBe(text);
+});

@@ -1,17 +1,20 @@
-import { Writable } from 'node:stream';
 import { answer } from '../src/cli/answer';
 import { readArguments } from '../src/cli/arguments';
+import { followProgress } from '../src/cli/progress';
+import { createTranslator } from '../src/engine/i18n/translator';
 
-/** Runs a command in this process, which is much faster than a new one. `notify` gets the progress of a long check. */
-export async function answerTo(args: readonly string[], notify: (line: string) => void = () => {}) {
+/** Runs a command in this process, which is much faster than a new one. */
+export async function answerTo(args: readonly string[]) {
   const request = readArguments(args);
   if (request.type === 'console') throw new Error('the console needs streams');
-  const progress = new Writable({
-    write(line, _, done) {
-      notify(String(line).trimEnd());
-      done();
-    },
-  });
-  const { status, output, errors } = await answer(request, { errors: progress });
+  const { status, output, errors } = await answer(request);
   return { status, output: [...output].join(''), errors };
+}
+
+/** All that a command says about its progress, in English. */
+export async function progressOf(command: () => Promise<unknown>): Promise<readonly string[]> {
+  const said = new Set<string>();
+  followProgress((doing) => said.add(createTranslator('en')(doing)));
+  await command().finally(() => followProgress(null));
+  return [...said];
 }

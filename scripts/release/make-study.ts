@@ -75,7 +75,7 @@ export async function makeStudy(visit: Visit, folder: string): Promise<readonly 
   const ofTeacher = await visit(async (page): Promise<readonly StudySample[]> => {
     await openTeacher(page);
     await page.getByTestId('study-open').setInputFiles(classFiles.map((file) => join(folder, file)));
-    await page.getByTestId('study-grades').waitFor();
+    await page.getByTestId('study-grades').locator('tbody tr').first().waitFor();
     const grades = await gradeRows(page);
     return [
       { name: 'answer files', tab: 'teacher', files: classFiles, grades },

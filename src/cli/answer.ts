@@ -58,11 +58,9 @@ async function carryOut(request: Request, terminal: Partial<Terminal>): Promise<
     case 'replay':
       return (await import('./replay')).replay(request);
     case 'check':
-      return (await import('./check')).check(request, (line) =>
-        (terminal.errors ?? process.stderr).write(`${printableLine(line)}\n`),
-      );
+      return (await import('./check')).check(request);
     case 'experiment':
-      return (await import('./experiment')).experiment(request, terminal.errors ?? process.stderr);
+      return (await import('./experiment')).experiment(request);
     case 'serve':
       return (await import('./serve')).serve(request);
     case 'site':

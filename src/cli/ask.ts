@@ -7,6 +7,7 @@ import { drawExercises, fitsOnPaper, sheetMarkdown, standingAlone } from '../fea
 import type { Request } from './arguments';
 import type { Answer } from './contract';
 import { loadEntries } from './load-entries';
+import { showProgress } from './progress';
 import { largestScenario, readFile } from './read-source';
 import { refuse, refuseAt } from './refuse';
 import { readStudyFile, setupsOf, shippedQuestions } from './study-files';
@@ -30,6 +31,7 @@ export async function ask({
     ? [own.value]
     : shippedQuestions().filter((question) => fitsOnPaper(question) && (topic === null || question.topic === topic));
   if (questions.length === 0) return refuse(language, 'cli.noQuestions');
+  showProgress('cli.progress.questions');
   const entries = await loadEntries(questions.flatMap(setupsOf), [language]);
   const drawn = drawExercises({ entries, questions }, count, seed);
   if (!drawn.ok) return refuseAt(language, drawn.problem);

@@ -19,22 +19,21 @@ import { asJson, asText } from './check-report';
 import type { Answer } from './contract';
 import { hintIn } from './counterexample';
 import { loadScript } from './load-script';
+import { showProgress } from './progress';
 import { readScenario } from './read-source';
 import { firstOf, refuse } from './refuse';
 
 const limits = { states: 100_000_000, bytes: 2 ** 30, walks: 100_000 };
 /** The random runs after a limit get this share of the time. */
 const shareOfWalks = 0.1;
-/** After this time, a silent command seems to hang. */
-const silenceMs = 3000;
 
 export const allModels = (): Promise<readonly Model[]> => modelsOf(packages);
 
 const modelsOf = async (owners: readonly ProtocolPackage[]): Promise<readonly Model[]> =>
   (await Promise.all(owners.map(({ parts }) => parts.explain()))).flatMap(({ models = [] }) => models);
 
-/** Explores every run of the cluster of a scenario. It does not follow the order of its commands. `notify` gets a line if that takes long. */
-export async function check(request: CheckRequest, notify?: (line: string) => void): Promise<Answer> {
+/** Explores every run of the cluster of a scenario. It does not follow the order of its commands. */
+export async function check(request: CheckRequest): Promise<Answer> {
   const { file, language, goal, forget } = request;
   const words = createTranslator(language);
   const source = await readScenario(file);
@@ -90,10 +89,9 @@ export async function check(request: CheckRequest, notify?: (line: string) => vo
   if (first.requests.length > mostOfEach) return refuse(language, 'cli.manyRequests', { file, most: mostOfEach });
   const secondPlan = request.isTrial || hint?.trial ? null : secondPlanOf(request, model, plan);
   const other = secondPlan && scopeOf(secondPlan);
+  showProgress('cli.progress.searching', { seconds: request.seconds, count: 0 });
   const start = performance.now();
-  const { finding, second } = within(request.seconds, checkBoth(model, first, other, limits), () =>
-    notify?.(words('cli.searching', { seconds: request.seconds })),
-  );
+  const { finding, second } = within(request.seconds, checkBoth(model, first, other, limits));
   const seconds = Math.round(performance.now() - start) / 1000;
   const scope = other !== null && finding === second ? other : { ...first, hasSecond: second !== null };
   const disks = second && other && { finding: second, scope: other };
@@ -124,20 +122,18 @@ function idleOption({ faults, rounds }: CheckRequest, model: Model): string | nu
 }
 
 /** Tells the search when its time is over, and then the random runs. */
-function within<R>(seconds: number, searching: Searching<R>, onSlow: () => void): R {
-  let slow = performance.now() + silenceMs;
+function within<R>(seconds: number, searching: Searching<R>): R {
   let end = performance.now() + seconds * 1000;
   let part = searching.next();
   while (part.done !== true) {
     const now = performance.now();
     const isLate = now > end;
-    if (now > slow && !isLate && part.value.stoppedBy === null) {
-      slow = Number.POSITIVE_INFINITY;
-      onSlow();
-    }
+    const { stoppedBy, standsFor, walks } = part.value;
+    if (stoppedBy === null) showProgress('cli.progress.searching', { seconds, count: standsFor });
+    else showProgress('cli.progress.randomRuns', { count: walks });
     const endOfWalks = now + Math.max(1, seconds * shareOfWalks) * 1000;
     if (isLate) end = endOfWalks;
-    else if (part.value.stoppedBy !== null) end = Math.min(end, endOfWalks);
+    else if (stoppedBy !== null) end = Math.min(end, endOfWalks);
     part = searching.next(isLate);
   }
   return part.value;

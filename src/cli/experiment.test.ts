@@ -1,7 +1,5 @@
 import { expect, it } from 'vitest';
-import { answerTo } from '../../test/command-line';
-import { answer } from './answer';
-import { readArguments } from './arguments';
+import { answerTo, progressOf } from '../../test/command-line';
 
 const argumentsOf = (line) => ['experiment', ...line.split(' ')];
 
@@ -19,14 +17,10 @@ it('--seed takes the last row, and says so', async () => {
   });
 });
 
-it('only a terminal shows the progress, and its line is empty in the end', async () => {
-  const written = async (isTTY) => {
-    const texts = [];
-    const errors = { isTTY, write: (text) => texts.push(text) };
-    await answer(readArguments(argumentsOf('outage --row raft-kill --runs 2')), { errors });
-    return texts;
-  };
-  const lines = ['Preparing the runs …', 'Running on your machine: 1 of 2', 'Running on your machine: 2 of 2', ''];
-  expect(await written(true)).toEqual(lines.map((line) => `\r${line}\x1b[K`));
-  expect(await written(undefined)).toEqual([]);
+it('counts the runs as its progress', async () => {
+  expect(await progressOf(() => answerTo(argumentsOf('outage --row raft-kill --runs 2')))).toEqual([
+    'Preparing the runs …',
+    'Running on your machine: 1 of 2',
+    'Running on your machine: 2 of 2',
+  ]);
 });

@@ -16,32 +16,30 @@ import type { LanguageTag } from '../engine/i18n/languages';
 import { createTranslator } from '../engine/i18n/translator';
 import type { Sentence } from '../engine/kernel/sentence';
 import { finish } from '../engine/runs/work';
-import type { Answer, Terminal } from './contract';
+import type { Answer } from './contract';
 import type { ExperimentRequest } from './experiment-arguments';
 import { experimentText } from './experiment-text';
 import { loadEntries } from './load-entries';
 import { loadScript } from './load-script';
-import { progressLine } from './progress-line';
+import { showProgress } from './progress';
 import { readScenario } from './read-source';
 import { firstOf, refuse, warningNotes } from './refuse';
 import { textTable } from './text-table';
 
 /** Lists the experiments, runs one, or prints the scenario of one run. No result counts as a failure. */
-export async function experiment(request: ExperimentRequest, errors: Terminal['errors']): Promise<Answer> {
+export async function experiment(request: ExperimentRequest): Promise<Answer> {
   if (request.wants === 'list') return done(listText(request.format, request.language));
   const read = request.file === null ? { setup: null, notes: [] } : await readSetup(request.file, request.language);
   if ('status' in read) return read;
-  const showProgress = progressLine(errors);
-  showProgress(createTranslator(request.language)('experiments.page.preparing'));
+  showProgress('experiments.page.preparing');
   const plan = await planOf(request, read.setup);
-  const answer = 'status' in plan ? plan : answerOf(request, plan, showProgress);
-  showProgress('');
+  const answer = 'status' in plan ? plan : answerOf(request, plan);
   return answer.status === 0 ? { ...answer, errors: [...read.notes, ...answer.errors] } : answer;
 }
 
 type RunRequest = Exclude<ExperimentRequest, { readonly wants: 'list' }>;
 
-function answerOf(request: RunRequest, plan: Plan, showProgress: (text: string) => void): Answer {
+function answerOf(request: RunRequest, plan: Plan): Answer {
   const words = createTranslator(request.language);
   if (request.wants === 'scenario') {
     const { id, row, rows, seed } = request;
@@ -52,7 +50,7 @@ function answerOf(request: RunRequest, plan: Plan, showProgress: (text: string) 
   }
   const known: Measurements = new Map();
   const total = runCount(plan);
-  finish(runChart(plan, known, () => showProgress(words('experiments.page.progress', { done: known.size, total }))));
+  finish(runChart(plan, known, () => showProgress('experiments.page.progress', { done: known.size, total })));
   const results = resultsOf(plan, known);
   switch (request.format) {
     case 'json':

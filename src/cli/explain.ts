@@ -14,7 +14,7 @@ import { nameIn } from '../engine/kernel/world';
 import type { AnyTrace } from '../engine/runs/any-trace';
 import type { Source } from '../engine/scenario/cut';
 import { cutScenario } from '../engine/scenario/front-matter';
-import { perform } from '../engine/scenario/play';
+import { performInParts } from '../engine/scenario/play';
 import type { Diagnostic } from '../engine/scenario/problem';
 import type { Script } from '../engine/scenario/script';
 import type { Request } from './arguments';
@@ -23,6 +23,7 @@ import { impossibleNotes } from './impossible-notes';
 import { loadEntries } from './load-entries';
 import type { LoadedRows } from './load-rows';
 import { loadScript } from './load-script';
+import { finishWithProgress } from './progress';
 import { asScenario, readSource } from './read-source';
 import { firstOf, placed, refuse, refuseAt } from './refuse';
 
@@ -62,8 +63,9 @@ async function explainScript(request: ExplainRequest, script: Script<ProtocolTyp
   const { language } = request;
   const answers = await script.entry.answers?.();
   if (answers === undefined) return refuse(language, 'cli.nothingToExplain', { name: script.entry.protocol.id });
-  const performance = perform(
-    script.commands.length > 0 ? script : { ...script, setup: { ...script.setup, start: 'all' } },
+  const performance = finishWithProgress(
+    'cli.progress.simulating',
+    performInParts(script.commands.length > 0 ? script : { ...script, setup: { ...script.setup, start: 'all' } }),
   );
   const problem = performance.refused ?? performance.unreached;
   if (problem !== null) return refuseAt(language, problem);

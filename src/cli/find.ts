@@ -5,11 +5,13 @@ import { search } from '../features/search/model/search';
 import { indexOf } from '../features/search/model/search-index';
 import type { Request } from './arguments';
 import type { Answer } from './contract';
+import { showProgress } from './progress';
 import { loadSearchLibrary } from './search-library';
 
 /** Prints what the search of the page finds. */
 export async function find({ words, format, language }: Extract<Request, { readonly type: 'find' }>): Promise<Answer> {
   const t = createTranslator(language);
+  showProgress('cli.progress.finding');
   const results = search(indexOf(findablesOf(await loadSearchLibrary(), { language, t })), words);
   const listed = results.map(({ kind, id, title, answer, isWeak }) => ({ kind, id, title, answer, isWeak }));
   const text = format === 'json' ? JSON.stringify(listed, null, 2) : asText(results, t);

@@ -17,6 +17,7 @@ import { speechIn } from './ask';
 import type { Answer } from './contract';
 import { fileSource } from './file-source';
 import { type GradeRequest, gradesWithinLimits, libraryFor, reportAnswer } from './grading';
+import { showProgress } from './progress';
 import { readBytes } from './read-source';
 import { refuse, refuseAt } from './refuse';
 
@@ -37,6 +38,7 @@ export async function gradeCodes(
   const files = [findCodes(sources.filter(isCode).join('\n'), '')];
   const unread: string[] = [];
   const paths = [...new Set(sources.filter((source) => !isCode(source)))];
+  if (!paths.includes('-')) showProgress('cli.progress.reading');
   const canvas = await readCanvasFiles(paths.map((path) => ({ path, source: fileSource(path) })));
   const [firstOfCanvas] = canvas.paths;
   for (const file of paths) {
@@ -61,7 +63,11 @@ export async function gradeCodes(
   const library = await libraryFor(sitting);
   const blank = gradesWithinLimits(sitting, library, [], name);
   if (!blank.ok) return refuseAt(language, blank.problem);
-  const marks = accepted.map((each) => marksOf(homework, blank.value, each, library));
+  const marks = accepted.map((each, done) => {
+    showProgress('cli.progress.grading', { done, all: accepted.length });
+    return marksOf(homework, blank.value, each, library);
+  });
+  showProgress('cli.progress.writing');
   const senders = accepted.map((each) =>
     each.submission.who && ownFit(each) === fits.not ? senderOf(each.submission) : '',
   );

@@ -4,7 +4,7 @@ import { cutScenario } from '../engine/scenario/front-matter';
 import { printableLine } from '../engine/text/printable';
 import { csvOf } from '../engine/trace-formats/csv-of';
 import { type GradedClass, gradebookOf } from '../features/practice/model/gradebook';
-import { gradesOf, reportOf, type Sitting, tasksIn } from '../features/practice/model/grades';
+import { gradesInParts, type gradesOf, reportOf, type Sitting, tasksIn } from '../features/practice/model/grades';
 import { firstFailureIn } from '../features/practice/model/pose-task';
 import { isOwn, isSameForAll, type Library, needsArchive, type Task } from '../features/practice/model/task';
 import type { Request } from './arguments';
@@ -12,6 +12,7 @@ import { speechIn } from './ask';
 import type { Answer } from './contract';
 import { loadEntries, type Naming } from './load-entries';
 import { loadTexts } from './load-texts';
+import { finishWithProgress } from './progress';
 import { readQuestionArchive } from './question-archive';
 import { setupsOf, shippedQuestions } from './study-files';
 
@@ -42,7 +43,8 @@ function setupsOfTask({ id, scenario, revision }: Task, questions: readonly Ques
 
 /** Grades keep their runs, so this checks the limits first. */
 export const gradesWithinLimits: typeof gradesOf = (sitting, library, speeches, file = '') =>
-  firstFailureIn(sitting.tasks, library, file, isSameForAll) ?? gradesOf(sitting, library, speeches, file);
+  firstFailureIn(sitting.tasks, library, file, isSameForAll) ??
+  finishWithProgress('cli.progress.answers', gradesInParts(sitting, library, speeches, file));
 
 /** The status is 1 unless all answers are right. A warning about the gradebook does not change it. */
 export function reportAnswer(

@@ -7,6 +7,7 @@ import { lineText } from '../engine/histories/write-history';
 import { createTranslator, type Translate } from '../engine/i18n/translator';
 import type { Request } from './arguments';
 import type { Answer } from './contract';
+import { showProgress } from './progress';
 import { readFile } from './read-source';
 import { firstOf, refuse } from './refuse';
 
@@ -19,6 +20,7 @@ export async function history({
   const t = createTranslator(language);
   const read = await readFile(file, historyLimits.bytes);
   if (!read.ok) return refuse(language, read.id, read.values);
+  showProgress('history.search.searching');
   const given = readAnyHistory(read.source.text, file);
   const { notation, operations, problems } = given;
   if (problems.length > 0) return { status: 2, output: [], errors: firstOf(problems, t) };

@@ -11,7 +11,7 @@ import { isZip, largestLessonFile, largestZip, unzipLecture } from '../engine/le
 import type { Lesson, Note } from '../engine/lessons/lesson';
 import { lessonMarkdown, paragraphsOf } from '../engine/lessons/lesson-paragraphs';
 import { titleOf } from '../engine/lessons/lesson-text';
-import { performLesson, performShipped } from '../engine/lessons/perform-lesson';
+import { performLessonInParts, performShipped } from '../engine/lessons/perform-lesson';
 import type { Library } from '../engine/lessons/staging';
 import { succeed } from '../engine/questions/mistake';
 import { finish } from '../engine/runs/work';
@@ -20,6 +20,7 @@ import type { Request } from './arguments';
 import type { Answer } from './contract';
 import { shippedLessonFiles, shippedLessons, shippedLibrary } from './lesson-files';
 import { loadEntries } from './load-entries';
+import { finishWithProgress, showProgress } from './progress';
 import { asText, type ReadSource, readBytes, readFirstBytes } from './read-source';
 import { refuse, refuseAt } from './refuse';
 import { shippedPages } from './study-files';
@@ -34,14 +35,16 @@ export async function lesson({ file, format, language }: LessonRequest): Promise
   if (!isFile && shipped === undefined) return refuse(language, 'cli.lessonMissing', { file });
   const source = await readLessonFile(shipped?.path ?? file);
   if (!source.ok) return refuse(language, source.id, source.values);
+  showProgress('cli.progress.reading');
   const read = importLesson(source.source);
   if (!read.ok) return refuseAt(language, read.problem);
   const everyProtocol = packages.flatMap(({ protocols }) => protocols.map((protocol) => ({ protocol })));
   const library = shippedLibrary(await loadEntries(everyProtocol, [language]));
   const performed = shipped
     ? succeed(performShipped(withDrawableCharts(read.value, library.entries), library))
-    : performLesson(read.value, library);
+    : finishWithProgress('cli.progress.simulating', performLessonInParts(read.value, library));
   if (!performed.ok) return refuseAt(language, performed.problem);
+  showProgress(performed.value.stops.some(({ chart }) => chart) ? 'cli.progress.charts' : 'cli.progress.writing');
   const wrongChart = finish(checkCharts(performed.value, library.entries));
   if (wrongChart !== null) return refuseAt(language, wrongChart);
   const t = createTranslator(language);

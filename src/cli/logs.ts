@@ -1,6 +1,5 @@
 import { createReadStream } from 'node:fs';
 import { sep } from 'node:path';
-import type { Readable } from 'node:stream';
 import { createTranslator, provideTexts } from '../engine/i18n/translator';
 import { logsHome } from '../features/real-logs/model/home';
 import { jsonOf } from '../features/real-logs/model/json';
@@ -9,22 +8,29 @@ import { sharedCatalogue } from '../features/real-logs/model/sentences';
 import { storyText } from '../features/real-logs/model/story-text';
 import { systems } from '../features/real-logs/systems';
 import type { Request } from './arguments';
-import type { Answer } from './contract';
+import type { Answer, Terminal } from './contract';
 import { errorCode } from './error-code';
 import { protocolTexts } from './load-texts';
+import { showProgress } from './progress';
 import { refuse } from './refuse';
 
 /** Says what the logs of a real cluster show. Its status is 0 whatever that is. */
 export async function logs(
   { files, format, language }: Extract<Request, { type: 'logs' }>,
-  input: () => Readable,
+  input: () => Terminal['input'],
 ): Promise<Answer> {
   for (const { catalogue, home } of [{ catalogue: sharedCatalogue, home: logsHome }, ...systems])
     provideTexts(language, { [catalogue]: protocolTexts({ home }, language) });
   let file = '';
+  let bytes = 0;
+  const isTyped = files.includes('-') && input().isTTY === true;
   async function* chunksOf(path: string): AsyncGenerator<Uint8Array> {
     file = path;
-    yield* path === '-' ? input() : createReadStream(path);
+    for await (const chunk of path === '-' ? input() : createReadStream(path)) {
+      bytes += chunk.length;
+      if (!isTyped) showProgress('cli.progress.logs', { megabytes: Math.floor(bytes / 1e6) });
+      yield chunk;
+    }
   }
   const named = [...new Set(files)].map((path) => ({ name: path.replaceAll(sep, '/'), chunks: chunksOf(path) }));
   const read = await readLogs(named, systems).catch(errorCode);

@@ -8,6 +8,7 @@ import type { Request } from './arguments';
 import type { Answer } from './contract';
 import { loadEntries } from './load-entries';
 import { mendedNote } from './mended-note';
+import { finishWithProgress, showProgress } from './progress';
 import { readFile } from './read-source';
 import { refuse } from './refuse';
 import { missingStepsNote, shownRun } from './shown-run';
@@ -17,9 +18,13 @@ export async function replay({ file, ...showing }: Extract<Request, { readonly t
   const words = createTranslator(showing.language);
   const source = await readFile(file, traceLimits.bytes);
   if (!source.ok) return refuse(showing.language, source.id, source.values);
+  showProgress('cli.progress.reading');
   const run = readRunFile(source.source.text);
   const read = run.ok
-    ? readRun(run.value, await loadEntries([{ protocol: run.value.protocol }], [showing.language]))
+    ? finishWithProgress(
+        'cli.progress.replaying',
+        readRun(run.value, await loadEntries([{ protocol: run.value.protocol }], [showing.language])),
+      )
     : run;
   if (!read.ok) {
     const { problem } = read;

@@ -11,6 +11,7 @@ import { packages } from '../protocols/packages';
 import type { Request } from './arguments';
 import type { Answer } from './contract';
 import { loadEntries } from './load-entries';
+import { showProgress } from './progress';
 import { largestScenario, readFile } from './read-source';
 import { refuse } from './refuse';
 import { sandbox } from './sandbox';
@@ -70,6 +71,7 @@ async function examineFile({ exam, rule }: Listed, file: string, { format, langu
   const read = await readFile(file, largestScenario);
   if (!read.ok) return refuse(language, read.id, read.values);
   const code = { rule: rule.name, source: read.source.text.replace(/\r\n?/g, '\n') };
+  showProgress('own-rule.starting');
   const run = sandbox(code);
   const defined = run(null);
   if ('failure' in defined && wrongFile.includes(defined.failure.kind)) {
@@ -83,7 +85,9 @@ async function examineFile({ exam, rule }: Listed, file: string, { format, langu
   const { protocol } = exam.model;
   const entry = (await loadEntries([{ protocol: protocol.id }], [language])).find((each) => each.protocol === protocol);
   assert(entry !== undefined, 'the protocol of an exam has an entry');
-  const verdict = examine({ entry, exam, code, run });
+  const verdict = examine({ entry, exam, code, run }, (progress) =>
+    showProgress('own-rule.progress', { ...progress, number: progress.done + 1 }),
+  );
   const report = reportOf(verdict, t);
   const status = report.scenario === null ? 0 : 1;
   if (format === 'json') return { status, output: [asJson(report)], errors: [] };

@@ -1,6 +1,6 @@
 import { createTranslator, type Translate } from '../engine/i18n/translator';
 import type { ProtocolTypes } from '../engine/kernel/protocol';
-import { type Performance, perform } from '../engine/scenario/play';
+import { type Performance, performInParts } from '../engine/scenario/play';
 import type { Script } from '../engine/scenario/script';
 import { nameOf } from '../engine/scenario/transcript';
 import type { Request } from './arguments';
@@ -9,6 +9,7 @@ import { earlyEndNote } from './early-end-note';
 import { impossibleNotes } from './impossible-notes';
 import { loadScript } from './load-script';
 import { mendedNote } from './mended-note';
+import { finishWithProgress } from './progress';
 import { readScenario } from './read-source';
 import { firstOf, placed, refuse, warningNotes } from './refuse';
 import { missingStepsNote, shownRun } from './shown-run';
@@ -22,7 +23,7 @@ export async function run({ file, seed, ...showing }: Extract<Request, { readonl
   if (!read.ok) return refusal(firstOf(read.problems, words));
   const script: Script<ProtocolTypes> =
     seed === null ? read.script : { ...read.script, setup: { ...read.script.setup, seed } };
-  const performance = perform(script);
+  const performance = finishWithProgress('cli.progress.simulating', performInParts(script));
   if (performance.refused !== null) return refusal([placed(performance.refused, words)]);
   const errors = failures(script, performance, words);
   const output = await shownRun(performance.trace, script.entry, {

@@ -1,7 +1,7 @@
-import { extname, join } from 'node:path';
-import { MessageChannel, receiveMessageOnPort, Worker } from 'node:worker_threads';
+import { MessageChannel, receiveMessageOnPort } from 'node:worker_threads';
 import { remembering } from '../engine/exam/remembering';
 import type { Code, Returned } from '../engine/kernel/code';
+import { startWorker } from './start-worker';
 
 /** A worker that has died takes no processor time, so waiting has a limit too. */
 const longestWaitMs = 60_000;
@@ -21,7 +21,7 @@ export const sandbox = remembering((code) => {
   let overtime = 0;
   return (input) => {
     if (overtime > overtimeMs) return hangs;
-    running ??= startWorker();
+    running ??= startSandbox();
     const start = processorMs();
     const returned = running(code, input);
     overtime += Math.max(0, processorMs() - start - usualMs);
@@ -36,18 +36,10 @@ function processorMs(): number {
   return (user + system) / 1000;
 }
 
-function startWorker(): CallWorker {
+function startSandbox(): CallWorker {
   const { port1: own, port2: port } = new MessageChannel();
   const signal = new Int32Array(new SharedArrayBuffer(4));
-  // The bundle has the worker next to this file. Only the sources need hooks.
-  const ending = extname(import.meta.filename);
-  const execArgv = ending === '.ts' ? [`--import=${new URL('../../scripts/register-hooks.mjs', import.meta.url)}`] : [];
-  const worker = new Worker(join(import.meta.dirname, `sandbox-worker${ending}`), {
-    execArgv,
-    workerData: { port, signal },
-    transferList: [port],
-  });
-  worker.unref();
+  const worker = startWorker('sandbox-worker', { workerData: { port, signal }, transferList: [port] });
   let replies = 0;
   const replyWithin = (ms: number): unknown => {
     const start = processorMs();

@@ -14,6 +14,7 @@ import { writeSvg } from '../engine/trace-formats/write-svg';
 import type { Showing } from './arguments';
 import { fontUrl } from './font-url';
 import { harmIn } from './harm';
+import { showProgress } from './progress';
 
 export interface Shown<P extends ProtocolTypes> extends Showing {
   /** Empty if the run has none. A report then says what happens, and other formats name the file. */
@@ -29,6 +30,7 @@ export async function shownRun(
   { format, steps, hasEveryStep = false, isExercise = false, language, title, file, scenes }: Shown<ProtocolTypes>,
 ): Promise<Iterable<string>> {
   const words = createTranslator(language);
+  showProgress('cli.progress.writing');
   if (format !== 'transcript') {
     const all = scenes === null ? [] : notesIn(scenes.performance);
     const notes = (['markdown', 'html', 'svg'].includes(format) ? onPaper(all) : all).map((note) => ({

@@ -5,6 +5,7 @@ import type { Request } from './arguments';
 import { builtPage, isBuilt, isHashed } from './built-page';
 import type { Answer } from './contract';
 import { errorCode } from './error-code';
+import { showProgress } from './progress';
 import { refuse } from './refuse';
 import { replaceFile } from './replace-file';
 
@@ -20,7 +21,8 @@ export function site({ folder, language }: Extract<Request, { readonly type: 'si
     const isUpdate = isEnsemble(folder);
     const foreign = changed.map((path) => join(folder, path)).find((path) => isInTheWay(path, isUpdate));
     if (foreign !== undefined) return refuse(language, 'cli.foreignFile', { file: foreign });
-    for (const path of changed) {
+    for (const [done, path] of changed.entries()) {
+      showProgress('cli.progress.copying', { done, all: changed.length });
       mkdirSync(dirname(join(folder, path)), { recursive: true });
       replaceFile(join(folder, path), [readFileSync(join(page, path))]);
     }

@@ -2,16 +2,14 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it, vi } from 'vitest';
-import { answerTo } from '../command-line';
+import { answerTo, progressOf } from '../command-line';
 
 const folder = mkdtempSync(join(tmpdir(), 'ensemble-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-const notify = vi.fn();
-
 async function ensemble(command: 'check' | 'run', text: string, ...options: readonly string[]) {
   writeFileSync(join(folder, 'cluster.txt'), text);
-  const { status, output, errors } = await answerTo([command, join(folder, 'cluster.txt'), ...options], notify);
+  const { status, output, errors } = await answerTo([command, join(folder, 'cluster.txt'), ...options]);
   return { status, output, errors: errors.join('\n') };
 }
 
@@ -224,13 +222,13 @@ it('does not call a search complete that keeps one order', async () => {
   expect(output).toMatch(/did not try every order.*one fixed order/s);
 });
 
-it('says once that a slow search still runs', async () => {
+it('says how far a slow search is, and when only random runs are left', async () => {
   let now = 0;
   const clock = vi.spyOn(performance, 'now').mockImplementation(() => ++now * 2000);
-  notify.mockClear();
-  await ensemble('check', commit('participants: 6'), '--crashes', '2', '--seconds', '9');
+  const said = await progressOf(() => ensemble('check', commit('participants: 6'), '--crashes', '2', '--seconds', '9'));
   clock.mockRestore();
-  expect(notify.mock.calls).toEqual([[expect.stringContaining('up to 9 seconds')]]);
+  expect(said[1]).toMatch(/up to 9 s. Situations so far: [1-9]/);
+  expect(said.at(-1)).toContain('Random runs so far');
 });
 
 it('tells the harm of a counterexample, and that the rule prevents it', async () => {

@@ -3,7 +3,7 @@ import type { Code } from '../../engine/kernel/code';
 import { provideSandbox } from '../../engine/kernel/decision';
 import type { Sentence } from '../../engine/kernel/sentence';
 import { type Carrier, currentCarrier } from '../../engine/lessons/carrier';
-import { gate, keyOfCode } from '../../engine/runs/consent';
+import { gate, keyOfCode, type Watch } from '../../engine/runs/consent';
 import type { PageStore } from '../../state/page/contract';
 import { currentState } from '../../state/page/current-run';
 import { placeOf } from '../../state/page/routes';
@@ -41,8 +41,11 @@ export function guardCode(page: PageStore): void {
 }
 
 /** Opens a run that might have code. Null if the user does not let that run. */
-export const withConsent = <T>(page: PageStore, carrier: Carrier, open: () => T): Promise<T | null> =>
-  gate.opening(open, (code) => ask(page, code, carrier));
+export const withConsent = <T>(
+  page: PageStore,
+  carrier: Carrier,
+  open: (watch: Watch) => Promise<T>,
+): Promise<T | null> => gate.opening(open, (code) => ask(page, code, carrier));
 
 const ask = (page: PageStore, code: Code, carrier: Carrier | null): Promise<void> =>
   import('./ask-consent')

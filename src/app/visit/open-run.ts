@@ -6,9 +6,9 @@ import { traceLimits } from '../../engine/trace-formats/limits';
 import type { PageStore } from '../../state/page/contract';
 import { currentState } from '../../state/page/current-run';
 import { isOneFile } from '../../state/page/one-file';
-import { openAndPlay, replaceRun } from '../../state/page/open-and-play';
-import { codeRefused, withConsent } from '../own-rule/guard-code';
+import { playOpened, replaceRun } from '../../state/page/open-and-play';
 import { loadProtocols } from '../registry';
+import { openInParts } from './open-in-parts';
 
 /** Opens a scenario or a trace on the server of the page. The page's security policy blocks all other servers. */
 export async function openFetched(page: PageStore, path: string): Promise<boolean> {
@@ -33,22 +33,33 @@ export async function openFetched(page: PageStore, path: string): Promise<boolea
 export async function openScenario(page: PageStore, text: string, fileName: string): Promise<boolean> {
   const { entries } = await loadProtocols(page);
   // It contains the YAML library.
-  const { readScenarioFile } = await import('../../state/player/start/scenario-file');
-  const opened = await withConsent(page, { type: 'scenario', text }, () =>
-    readScenarioFile({ file: fileName, text }, entries),
-  );
-  if (opened === null) return refused(page, codeRefused);
-  const { scenario, notice } = opened;
-  if (scenario !== null) openAndPlay(page, scenario);
+  const { readScenarioInParts } = await import('../../state/player/start/scenario-file');
+  const opened = await openInParts(page, {
+    carrier: { type: 'scenario', text },
+    replay: () => readScenarioInParts({ file: fileName, text }, entries),
+    runIn: ({ run }) => run ?? null,
+  });
+  if (!opened.ok) return refused(page, opened.problem);
+  const { scenario, notice, run } = opened.value;
+  if (scenario !== null)
+    replaceRun(page, (player) => {
+      player.getState().open(scenario, run);
+      playOpened(player);
+    });
   if (notice !== null) currentState(page).tell(notice);
   return scenario !== null;
 }
 
 export async function openTrace(page: PageStore, text: string, fileName: string): Promise<boolean> {
   const { entries } = await loadProtocols(page);
-  const { readTrace } = await import('../../engine/trace-formats/read-trace');
-  const read = await withConsent(page, { type: 'trace', text }, () => readTrace(text, entries));
-  if (read === null) return refused(page, codeRefused);
+  const { readTraceInParts } = await import('../../engine/trace-formats/read-trace');
+  const opened = await openInParts(page, {
+    carrier: { type: 'trace', text },
+    replay: () => readTraceInParts(text, entries),
+    runIn: (read) => (read.ok ? read : null),
+  });
+  if (!opened.ok) return refused(page, opened.problem);
+  const read = opened.value;
   if (!read.ok) {
     const { sentence, expected } = read.problem;
     return refused(page, sentence, expected);

@@ -1,20 +1,27 @@
 import homes from 'virtual:scenario-homes';
+import { currentTrace } from '../../engine/runs/selectors';
 import type { Known } from '../../engine/sharing/archive';
 import type { Linked } from '../../engine/sharing/link';
 import { openLinked } from '../../engine/sharing/open-link';
-import { type Reopened, reopen } from '../../engine/sharing/reopen';
+import { type Reopened, reopenInParts } from '../../engine/sharing/reopen';
 import type { SavedRun } from '../../engine/sharing/saved-run';
 import { packages } from '../../protocols/packages';
 import type { PageStore } from '../../state/page/contract';
-import { codeRefused, withConsent } from '../own-rule/guard-code';
 import { loadProtocols } from '../registry';
+import { openInParts } from './open-in-parts';
 
 /** Replays a saved run, with its protocols. */
 export async function openSaved(page: PageStore, saved: SavedRun): Promise<Reopened> {
   const registry = await loadProtocols(page, [saved.protocol, ...(saved.beside ? [saved.beside.protocol] : [])]);
-  const opened = await withConsent(page, { type: 'saved', saved }, () => reopen(saved, registry));
-  if (opened === null) return { ok: false, problem: codeRefused };
-  return opened.ok ? opened : reopen(saved, await withArchive(registry));
+  const openWith = (known: Known) =>
+    openInParts(page, {
+      carrier: { type: 'saved', saved },
+      replay: () => reopenInParts(saved, known),
+      runIn: (opened) => (opened.ok ? { trace: currentTrace(opened.run), entry: opened.run.entry } : null),
+    });
+  const first = await openWith(registry);
+  const last = first.ok && !first.value.ok ? await openWith(await withArchive(registry)) : first;
+  return last.ok ? last.value : last;
 }
 
 /** Opens the run from the address. Null if the address names none. */

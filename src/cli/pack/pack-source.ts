@@ -10,6 +10,7 @@ import { traceLimits } from '../../engine/trace-formats/limits';
 import { unpackLecture } from '../../features/lecture/model/lecture-link';
 import { assignmentInLink } from '../../features/practice/model/assignment-link';
 import { shippedLessonFiles } from '../lesson-files';
+import { showProgress } from '../progress';
 import { asText, readBytes, readFirstBytes } from '../read-source';
 import { refuse } from '../refuse';
 import { packHomework } from './pack-homework';
@@ -21,6 +22,7 @@ import { readHandout } from './read-handout';
 /** A file comes before a shipped run of its name, and that before a lesson. */
 export async function packSource(packing: Packing): Promise<Packed> {
   const { file, language, library } = packing;
+  if (file !== '-') showProgress('cli.progress.packing');
   if (file === '-' || existsSync(file)) return packFile(packing);
   if (isLink(file)) return packLink(file, null, { ...packing, file: file.slice(0, 60) });
   if (library.scenarios.some(({ id }) => id === file)) return packLink(`#scenario=${file}`, null, packing);
@@ -36,6 +38,7 @@ async function packFile(packing: Packing): Promise<Packed> {
   if (start !== null && isPdf(start)) return refuseSource(packing, words('cli.pack.onlyPdf'));
   const read = readBytes(file, limitOf(file, start));
   if (!read.ok) return refuse(language, read.id, read.values);
+  showProgress('cli.progress.packing');
   const { bytes } = read;
   if (isZip(bytes)) {
     const zip = await unzipLecture(bytes, file);

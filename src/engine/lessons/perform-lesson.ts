@@ -1,6 +1,7 @@
 import { newStepCount } from '../questions/limits';
 import { fail, succeed, type Tried, tryEach } from '../questions/mistake';
 import type { Question } from '../questions/question';
+import { finish, type MeasuredWork } from '../runs/work';
 import { carrierOf, carrying } from './carrier';
 import { type Lesson, lacksRun, noRun, type Stop } from './lesson';
 import {
@@ -60,22 +61,28 @@ const emptyStage: Stage = { cursor: null, picture: 'disks', values: {}, marks: n
 
 /** Makes the runs of a lesson. It fails at the first moment, value or expectation that is not there. */
 export function performLesson(lesson: Lesson, library: Library, count = newStepCount()): Tried<PerformedLesson> {
-  return carrying(carrierOf([lesson], library), () => performStops(lesson, { library, count }));
+  return finish(performLessonInParts(lesson, library, count));
 }
 
-function performStops({ stops, ...head }: Lesson, means: Means): Tried<PerformedLesson> {
+/** The same, with a pause before each stop. */
+export function* performLessonInParts(
+  lesson: Lesson,
+  library: Library,
+  count = newStepCount(),
+): MeasuredWork<Tried<PerformedLesson>> {
+  const carrier = carrierOf([lesson], library);
+  const stops: PerformedStop[] = [];
   let stage = emptyStage;
-  const performed = tryEach(stops, (stop) => {
-    const done = (lacksRun(stop) || (stage.cursor === null && needsNoRun(stop)) ? performText : performStop)(
-      stop,
-      stage,
-      means,
-    );
-    if (done.ok) stage = done.value.stage;
+  for (const stop of lesson.stops) {
+    yield stops.length / lesson.stops.length;
+    const perform = lacksRun(stop) || (stage.cursor === null && needsNoRun(stop)) ? performText : performStop;
+    const done = carrying(carrier, () => perform(stop, stage, { library, count }));
+    if (!done.ok) return done;
+    stage = done.value.stage;
     const { comments, page, first, figure } = stop;
-    return done.ok ? succeed({ ...done.value.stop, comments, page, first, figure }) : done;
-  });
-  return performed.ok ? succeed({ ...head, stops: performed.value }) : performed;
+    stops.push({ ...done.value.stop, comments, page, first, figure });
+  }
+  return succeed({ ...lesson, stops });
 }
 
 /** The same for a shipped lesson. A stop that needs a protocol which this build lacks is left out, with those that continue its run. */

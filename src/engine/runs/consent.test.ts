@@ -28,6 +28,12 @@ describe('the gate', () => {
     expect(ask.mock.calls).toEqual([[code], [edited]]);
   });
 
+  it('also asks for code that a later part meets', async () => {
+    const gate = createGate();
+    const open = (watch) => Promise.resolve().then(() => watch(() => gate.sandbox(code)));
+    expect(await gate.opening(open, async (each) => gate.admit(each, run))).toBe(run);
+  });
+
   it('reports only the refusals outside an attempt, even after one has thrown', () => {
     const gate = createGate();
     const listener = vi.fn();

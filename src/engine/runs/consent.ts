@@ -9,14 +9,16 @@ export interface Gate {
   admit(code: Code, run: RunCode): void;
   /** The result of `open`, and the first code that was refused in it. Nobody is asked. */
   attempt<T>(open: () => T): Attempt<T>;
-  /** Repeats `open` until it meets no code that is not admitted. Null if `ask` does not admit one. */
-  opening<T>(open: () => T, ask: (code: Code) => Promise<void>): Promise<T | null>;
+  /** Repeats `open` until it meets no code that is not admitted. Null if `ask` does not admit one. If `open` pauses, it must give its later parts to `watch`. */
+  opening<T>(open: (watch: Watch) => T | Promise<T>, ask: (code: Code) => Promise<void>): Promise<T | null>;
   /** Shows the code to the user, who may admit it. `scenario` is the text in which the user has typed it. */
   ask(code: Code, scenario?: string): Promise<void>;
   askWith(dialog: Gate['ask']): void;
   /** The listener gets the code that is refused outside of `attempt` and `opening`. */
   onRefusal(listener: (code: Code) => void): void;
 }
+
+export type Watch = <T>(part: () => T) => T;
 
 interface Attempt<T> {
   readonly result: T;
@@ -54,7 +56,14 @@ export function createGate(): Gate {
     admit: (code, run) => void admitted.set(keyOfCode(code), { code, run }),
     async opening(open, ask) {
       for (;;) {
-        const { result, refused } = attempt(open);
+        const met: Code[] = [];
+        const watch: Watch = (part) => {
+          const { result, refused } = attempt(part);
+          if (refused !== undefined) met.push(refused);
+          return result;
+        };
+        const result = await watch(() => open(watch));
+        const [refused] = met;
         if (refused === undefined) return result;
         await ask(refused);
         if (!isAdmitted(refused)) return null;

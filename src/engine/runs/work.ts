@@ -3,6 +3,18 @@ import { oncePer } from '../kernel/once-per';
 /** A computation that pauses often, so that its caller can let the page paint. */
 export type Work<T> = Generator<void, T>;
 
+/** Work that knows how far it is. At each pause, it yields the share that is done, from 0 to 1. */
+export type MeasuredWork<T> = Generator<number, T>;
+
+/** Makes work a part of larger work, in which it covers the shares from `from` to `to`. */
+export function* scaled<T>(work: Iterator<number, T>, from: number, to: number): MeasuredWork<T> {
+  for (;;) {
+    const { done, value } = work.next();
+    if (done) return value;
+    yield from + value * (to - from);
+  }
+}
+
 /** Does work in parts without a pause. */
 export function finish<T>(work: Iterator<unknown, T>): T {
   for (;;) {

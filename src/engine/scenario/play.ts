@@ -33,7 +33,20 @@ export interface Performance<P extends ProtocolTypes> {
 }
 
 /** Runs all commands of a scenario. It stops at the first one that is not possible or does not reach its goal. */
-export function perform<P extends ProtocolTypes>({ commands, entry, setup }: Script<P>): Performance<P> {
+export function perform<P extends ProtocolTypes>(script: Script<P>): Performance<P> {
+  const parts = performInParts(script);
+  for (;;) {
+    const { done, value } = parts.next();
+    if (done) return value;
+  }
+}
+
+/** The same, with a pause after each command. It yields the share of the commands that are done. */
+export function* performInParts<P extends ProtocolTypes>({
+  commands,
+  entry,
+  setup,
+}: Script<P>): Generator<number, Performance<P>> {
   let trace = begin(entry.protocol, setup);
   let clock = trace.head.world.now;
   const scenes: Scene<P>[] = [];
@@ -44,6 +57,7 @@ export function perform<P extends ProtocolTypes>({ commands, entry, setup }: Scr
     ({ trace, clock } = executed);
     scenes.push({ command, outcome, clock, before, after: trace.steps.length });
     if (outcome.type === 'refused' || outcome.type === 'unreached') break;
+    yield scenes.length / commands.length;
   }
   const last = scenes[scenes.length - 1];
   const foreseen = scenes.flatMap(({ command, outcome }) => {

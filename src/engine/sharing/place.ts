@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import { currentRevision } from '../kernel/revision';
 import { runTo } from '../kernel/run';
 import type { Sentence } from '../kernel/sentence';
+import { finish } from '../runs/work';
 import { crc32 } from '../trace-formats/crc32';
 import { lastUnnamedRevision } from '../trace-formats/version';
 import type { Known } from './archive';
@@ -94,7 +95,7 @@ export function reopenPlace(place: Place, known: Known): Reopened {
   const refusals: Reopened[] = [];
   for (const text of candidatesFor(place, texts)) {
     const opened = reopenIn(text, place, known);
-    if (opened.ok) return modernized(opened, known);
+    if (opened.ok) return finish(modernized(opened, known));
     refusals.push(opened);
   }
   return refusals[0] ?? refused('placeChanged', { scenario });

@@ -9,6 +9,7 @@ import type { Branch, MadeRun, Note } from '../runs/made-run';
 import type { ScenarioSource } from '../runs/registry';
 import type { PairCrux } from '../runs/two-runs';
 import type { View } from '../runs/view';
+import { finish, type MeasuredWork, scaled } from '../runs/work';
 import type { Parts } from '../scenario/parts';
 import { notesIn, perform } from '../scenario/play';
 import { readParts } from '../scenario/script';
@@ -36,31 +37,40 @@ export interface OpenedRuns extends Opened {
 export type Reopened = (OpenedRuns & { readonly ok: true }) | { readonly ok: false; readonly problem: Sentence };
 
 /** Replays a saved run. Each branch must match its fingerprint, so a link never opens a different run. */
-export function reopen(saved: SavedRun, known: Known): Reopened {
-  const opened = modernized(reopenSingle(saved, known), known);
+export const reopen = (saved: SavedRun, known: Known): Reopened => finish(reopenInParts(saved, known));
+
+export function* reopenInParts(saved: SavedRun, known: Known): MeasuredWork<Reopened> {
+  const share = saved.beside === undefined ? 1 : 0.5;
+  const opened = yield* scaled(reopenForToday(saved, known), 0, share);
   if (!opened.ok || saved.beside === undefined) return opened;
-  const beside = modernized(reopenSingle(saved.beside, known), known);
+  const beside = yield* scaled(reopenForToday(saved.beside, known), share, 1);
   return beside.ok ? { ...opened, beside, crux: saved.crux } : beside;
 }
 
+function* reopenForToday(saved: SingleRun, known: Known): MeasuredWork<Reopened> {
+  const share = saved.revision === currentRevision ? 1 : 0.5;
+  const opened = yield* scaled(reopenSingle(saved, known), 0, share);
+  return yield* scaled(modernized(opened, known), share, 1);
+}
+
 /** Moves an old run to today's engine if that changes none of its steps. New acts then meet no mistake that is mended. */
-export function modernized(opened: Reopened, known: Known): Reopened {
+export function* modernized(opened: Reopened, known: Known): MeasuredWork<Reopened> {
   // The number of a message can differ although the steps do not.
   if (!opened.ok || opened.view.selection?.type === 'message') return opened;
   const { run, view } = opened;
   const isOld = run.branches.some(({ trace }) => trace.setup.earlierEngine !== undefined);
   if (!isOld || run.branches.some(({ trace }) => firstMendedStep(trace, run.entry) !== null)) return opened;
-  const today = reopenSingle({ ...savedRunOf({ ...run, ...view }, known), revision: currentRevision }, known);
+  const today = yield* reopenSingle({ ...savedRunOf({ ...run, ...view }, known), revision: currentRevision }, known);
   return today.ok ? today : opened;
 }
 
-function reopenSingle(saved: SingleRun, known: Known): Reopened {
+function* reopenSingle(saved: SingleRun, known: Known): MeasuredWork<Reopened> {
   const { entries } = known;
   const entry = entries.find(({ protocol }) => protocol.id === saved.protocol);
   if (entry === undefined) return refused('version', {});
   const base = baseOf(saved, entry, known);
   if (!base.ok) return base;
-  const traces = growAll(saved.branches, base.trace, entry);
+  const traces = yield* growAll(saved.branches, base.trace, entry);
   if (traces === null) return refusedRun(saved);
   const branches = saved.branches.flatMap((branch) => placed(branch, traces.get(branch.id)));
   const current = branches.find(({ id }) => id === saved.branch);

@@ -130,7 +130,7 @@ function tellUpTo<P extends ProtocolTypes>(trace: Trace<P>, story: Story<P>, end
   return stored.telling;
 }
 
-const stepsInPart = 24;
+export const stepsInPart = 24;
 
 /** Tells a run in parts, so that the page can respond in between. Each part starts where the last one ended. */
 export function* tellInParts<P extends ProtocolTypes>(trace: Trace<P>, story: Story<P>): Generator<void, Telling> {

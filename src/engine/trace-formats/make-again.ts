@@ -4,6 +4,7 @@ import { begin, extend, intervene } from '../kernel/run';
 import type { Trace } from '../kernel/trace';
 import { last } from '../kernel/vector';
 import type { Setup, World } from '../kernel/world';
+import type { MeasuredWork } from '../runs/work';
 import { compactStep, withoutRules } from './compact-step';
 import { firstDifference } from './difference';
 import { isData } from './is-data';
@@ -22,8 +23,13 @@ export interface Told<P extends ProtocolTypes> {
   readonly steps: readonly unknown[];
 }
 
+const stepsInPart = 100;
+
 /** Replays a run and compares each step with the file. It stops at the first difference. */
-export function makeAgain<P extends ProtocolTypes>(told: Told<P>, entry: ProtocolEntry<P>): Result<Trace<P>> {
+export function* makeAgain<P extends ProtocolTypes>(
+  told: Told<P>,
+  entry: ProtocolEntry<P>,
+): MeasuredWork<Result<Trace<P>>> {
   const end = told.from + told.steps.length;
   let trace = begin(entry.protocol, told.setup);
   let done = 0;
@@ -37,6 +43,7 @@ export function makeAgain<P extends ProtocolTypes>(told: Told<P>, entry: Protoco
     if (isAct) done++;
     const same = compared(trace, before, told, entry);
     if (!same.ok) return same;
+    if (trace.steps.length % stepsInPart === 0) yield trace.steps.length / end;
   }
   return fine(trace);
 }

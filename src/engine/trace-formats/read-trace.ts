@@ -3,6 +3,7 @@ import type { ProtocolEntry } from '../contract/entry';
 import type { ProtocolTypes } from '../kernel/protocol';
 import { atRevision, currentRevision, refuseEarlyCode } from '../kernel/revision';
 import type { Trace } from '../kernel/trace';
+import { finish, type MeasuredWork } from '../runs/work';
 import { faultOf } from './check-file';
 import { compactStep } from './compact-step';
 import { isSame } from './difference';
@@ -39,8 +40,15 @@ type RunFile = (TraceShape | EventsFile) & { readonly data: JsonData };
 
 /** Replays a file from any source and compares every step. `traceLimits` limits its time and memory. */
 export function readTrace<P extends ProtocolTypes>(given: string, entries: readonly ProtocolEntry<P>[]): ReadTrace<P> {
+  return finish(readTraceInParts(given, entries));
+}
+
+export function* readTraceInParts<P extends ProtocolTypes>(
+  given: string,
+  entries: readonly ProtocolEntry<P>[],
+): MeasuredWork<ReadTrace<P>> {
   const file = readRunFile(given);
-  return file.ok ? readRun(file.value, entries) : file;
+  return file.ok ? yield* readRun(file.value, entries) : file;
 }
 
 /** The part of `readTrace` that needs no protocol. `readRun` does the rest. */
@@ -65,14 +73,17 @@ function readFile(text: string): Result<RunFile> {
   return shape.ok ? fine({ ...shape.value, data }) : shape;
 }
 
-export function readRun<P extends ProtocolTypes>(file: RunFile, entries: readonly ProtocolEntry<P>[]): ReadTrace<P> {
+export function* readRun<P extends ProtocolTypes>(
+  file: RunFile,
+  entries: readonly ProtocolEntry<P>[],
+): MeasuredWork<ReadTrace<P>> {
   const entry = entries.find(({ protocol }) => protocol.id === file.protocol);
   const known = entries.map(({ protocol }) => protocol.id);
   if (entry === undefined)
     return unreadable('protocol', { found: file.protocol.slice(0, 60), known }, { path: 'protocol' });
   const told = readTold(file, entry);
   if (!told.ok) return told;
-  const again = makeAgain(told.value, entry);
+  const again = yield* makeAgain(told.value, entry);
   if (!again.ok) return again;
   const { engine, isOwnEngine } = told.value;
   const altered = alteredPart(file, again.value, entry, isOwnEngine);

@@ -11,6 +11,7 @@ import type { CrashStart } from '../../engine/runs/crash-points/start';
 import type { Strike } from '../../engine/runs/crash-points/strike';
 import type { Branch, MadeRun } from '../../engine/runs/made-run';
 import type { CommandProblem, Notice } from '../../engine/runs/notice';
+import type { OpenRun } from '../../engine/runs/opening';
 import type { Registry, ScenarioSource } from '../../engine/runs/registry';
 import type { Selection, View } from '../../engine/runs/view';
 import type { Scale } from '../../engine/story/reading';
@@ -149,7 +150,8 @@ export type KeyAct = 'crash' | 'cutOff' | 'restart' | 'write' | 'byHand';
 export interface PlayerActions {
   /** Replaces the registry, when the page has loaded more protocols. */
   know(registry: Registry): void;
-  open(scenario: ScenarioSource): void;
+  /** `run` is that of the scenario, if the caller has it already. */
+  open(scenario: ScenarioSource, run?: OpenRun): void;
   /** Shows another run. Undo restores the current one. */
   show(run: MadeRun, view: Partial<View>): void;
   /** Carries out an act, or several as one change, at the playhead. In the past it starts a branch. Returns whether the act was possible. */

@@ -104,9 +104,9 @@ function createActingAndOpening(store: Store, first: Registry) {
       registry = whole;
     },
     // If the scenario has a mistake, the current run stays and the page shows the problem.
-    open: (scenario) => {
+    open: (scenario, run) => {
       get().pause();
-      const opened = openScenario(scenario, registry);
+      const opened = run ? ({ ok: true, ...run } as const) : openScenario(scenario, registry);
       if (!opened.ok) return store.set({ notice: null, problem: opened.problem });
       store.set({ ...newRun(opened, get().language, registry), ...remembering(get(), get().title) });
     },

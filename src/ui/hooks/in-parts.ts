@@ -1,8 +1,8 @@
 /** About half of a frame. */
-const partMs = 8;
+const shortPartMs = 8;
 
 /** Does long work in short parts, so that the page responds in between. It rejects as soon as `signal` aborts. */
-export async function inParts<T>(work: Iterator<void, T>, signal?: AbortSignal): Promise<T> {
+export async function inParts<T>(work: Iterator<unknown, T>, signal?: AbortSignal, partMs = shortPartMs): Promise<T> {
   for (;;) {
     // A browser delays a repeated timer by 4 ms. If it starts before the part, that time passes during the work.
     const pause = new Promise((resolve) => setTimeout(resolve));

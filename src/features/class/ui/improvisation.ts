@@ -3,6 +3,7 @@ import type { ProtocolEntry } from '../../../engine/contract/entry';
 import { runLimits } from '../../../engine/kernel/limits';
 import type { Stretch } from '../../../engine/lessons/staging';
 import type { AnyTrace } from '../../../engine/runs/any-trace';
+import { finish } from '../../../engine/runs/work';
 import { fingerprint } from '../../../engine/sharing/fingerprint';
 import { grow } from '../../../engine/sharing/grow';
 import { actsSince } from '../../../engine/sharing/save-run';
@@ -26,5 +27,5 @@ export const writeImprovisation = (trace: AnyTrace, entry: ProtocolEntry): strin
 /** Null unless this page computes exactly the run that the lecturer has. */
 export function readImprovisation(text: string, { trace, entry }: Stretch): AnyTrace | null {
   const saved = readMessage(schema, text);
-  return saved && grow({ ...saved, fork: 0 }, trace, entry);
+  return saved && finish(grow({ ...saved, fork: 0 }, trace, entry));
 }

@@ -1,12 +1,13 @@
 import { withChartBudgets } from '../../../engine/lessons/chart-budget';
 import { deadLinks } from '../../../engine/lessons/dead-links';
 import { isPageSlide, type Lesson, longestLesson } from '../../../engine/lessons/lesson';
-import { type PerformedLesson, type PerformedStop, performLesson } from '../../../engine/lessons/perform-lesson';
+import { type PerformedLesson, type PerformedStop, performLessonInParts } from '../../../engine/lessons/perform-lesson';
 import { foldPictures } from '../../../engine/lessons/pictures';
 import { readLesson } from '../../../engine/lessons/read-lesson';
 import type { Library } from '../../../engine/lessons/staging';
 import { isOverLimit } from '../../../engine/questions/limits';
 import { succeed, type Tried, tooMuch, tryEach } from '../../../engine/questions/mistake';
+import { finish, type MeasuredWork, scaled } from '../../../engine/runs/work';
 import type { Source } from '../../../engine/scenario/cut';
 import { hasBody, type Lecture, type LectureStop } from './lecture';
 import { lectureMarkdown } from './lecture-markdown';
@@ -16,15 +17,18 @@ import { stageLines } from './stage-lines';
 export const lectureFile = 'lecture.md';
 
 /** Reads and performs a lesson file. */
-export function performSource(
+export const performSource = (...given: Parameters<typeof performSourceInParts>): Tried<PerformedLesson> =>
+  finish(performSourceInParts(...given));
+
+function* performSourceInParts(
   source: Source,
   library: Library,
   reader: typeof readLesson = readLesson,
-): Tried<PerformedLesson> {
+): MeasuredWork<Tried<PerformedLesson>> {
   const read = reader(source);
   if (!read.ok) return read;
   const dead = deadLinks(read.value, { run: library.scenarios, question: library.questions });
-  return performLesson({ ...read.value, notes: [...(read.value.notes ?? []), ...dead] }, library);
+  return yield* performLessonInParts({ ...read.value, notes: [...(read.value.notes ?? []), ...dead] }, library);
 }
 
 /** Any lesson as a lecture with the same runs and texts. */
@@ -67,6 +71,26 @@ export function performAlone(stop: LectureStop, library: Library): Tried<Perform
   const known = staged.get(stop.lines) ?? stageAlone(stop, library);
   staged.set(stop.lines, known);
   return known.ok ? succeed({ ...known.value, texts: stop.texts, comments: stop.comments, page: stop.page }) : known;
+}
+
+/** Reads a file for the editor. It also performs each stop alone, so that saving the lecture finds those runs. */
+export function* importInParts(
+  source: Source,
+  library: Library,
+  reader?: typeof readLesson,
+): MeasuredWork<Tried<{ readonly lesson: PerformedLesson; readonly lecture: Lecture }>> {
+  const lesson = yield* scaled(performSourceInParts(source, library, reader), 0, 0.5);
+  if (!lesson.ok) return lesson;
+  const lecture = lectureOf(lesson.value);
+  yield* scaled(stageInParts(lecture, library), 0.5, 1);
+  return succeed({ lesson: lesson.value, lecture });
+}
+
+function* stageInParts(lecture: Lecture, library: Library): MeasuredWork<void> {
+  for (const [done, stop] of lecture.stops.entries()) {
+    yield done / lecture.stops.length;
+    if (!performAlone(stop, library).ok) return;
+  }
 }
 
 function stageAlone(stop: LectureStop, library: Library): Tried<PerformedStop> {

@@ -7,9 +7,11 @@ import { gate } from '../../../engine/runs/consent';
 import type { Diagnostic } from '../../../engine/scenario/problem';
 import { usePage } from '../../../state/page/use-page';
 import { Button, buttonClass, Notice } from '../../../ui/controls';
+import { progressDialog } from '../../../ui/controls/progress-dialog';
 import { takeFiles } from '../../../ui/files/choose-file';
 import { useOpenFiles } from '../../../ui/files/use-open-files';
-import { lectureOf, performSource } from '../model/open-lecture';
+import { withProgress } from '../../../ui/hooks/with-progress';
+import { importInParts, lectureOf } from '../model/open-lecture';
 import { chartProblem } from './chart-problem';
 import { droppedFiles, isPicture } from './dropped-files';
 import { beginLecture, beginWithPdf, importLecture } from './lecture-actions';
@@ -34,20 +36,23 @@ export function NewLecture(): JSX.Element {
       readLectureFile(file, beside),
       import('../../../engine/lessons/decks/import-lesson'),
     ]).catch(() => [null, null] as const);
-    const lesson = read?.ok
-      ? await gate.opening(
-          () => performSource({ file: file.name, text: read.text }, desk.library, decks?.importLesson),
-          gate.ask,
-        )
-      : null;
-    if (read?.ok && lesson?.ok) await storePictures(picturesIn(read.text));
-    if (lesson?.ok) droppedFiles.setState({ pictures: beside.filter(isPicture) });
-    const refusal = lesson === null ? { id: 'own-rule.consent.refused', values: {} } : null;
-    setUnread(read?.ok ? refusal : (read?.problem ?? { id: 'share.unreadable', values: { name: file.name } }));
-    if (!lesson?.ok) return setProblem(lesson?.problem ?? null);
+    if (!read?.ok) {
+      setUnread(read?.problem ?? { id: 'share.unreadable', values: { name: file.name } });
+      return setProblem(null);
+    }
+    const imported = await gate.opening(async (watch) => {
+      const work = importInParts({ file: file.name, text: read.text }, desk.library, decks?.importLesson);
+      const showDialog = (cancel: () => void) => progressDialog(desk.main, 'lecture.importing', cancel);
+      return (await withProgress({ next: () => watch(() => work.next()) }, showDialog)) ?? 'cancelled';
+    }, gate.ask);
+    setUnread(imported === null ? { id: 'own-rule.consent.refused', values: {} } : null);
+    if (imported === null || imported === 'cancelled') return setProblem(null);
+    if (!imported.ok) return setProblem(imported.problem);
+    await storePictures(picturesIn(read.text));
+    droppedFiles.setState({ pictures: beside.filter(isPicture) });
     // Without a network, the stop itself checks its chart later.
-    const wrongChart = await chartProblem(lesson.value, desk.library, language).catch(() => null);
-    setProblem(wrongChart ?? importLecture(desk, lectureOf(lesson.value)));
+    const wrongChart = await chartProblem(imported.value.lesson, desk.library, language).catch(() => null);
+    setProblem(wrongChart ?? importLecture(desk, imported.value.lecture));
   };
   const pdfStatus = usePdfFile((pdf) => {
     setProblem(beginWithPdf(desk, pdf));

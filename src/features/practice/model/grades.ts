@@ -1,7 +1,8 @@
 import type { Sentence } from '../../../engine/kernel/sentence';
 import { withoutWorldCache } from '../../../engine/kernel/world-cache';
 import { isOverLimit, newStepCount, type StepCount, studyLimits } from '../../../engine/questions/limits';
-import { succeed, type Tried, tryEach } from '../../../engine/questions/mistake';
+import { succeed, type Tried } from '../../../engine/questions/mistake';
+import { finish, type MeasuredWork } from '../../../engine/runs/work';
 import { lastUnnamedRevision } from '../../../engine/trace-formats/version';
 import { askedText } from './asked-text';
 import type { Answers } from './assignment';
@@ -54,31 +55,40 @@ export interface Sitting {
  * Grades each answer by the edition and revision that it names. A choice can be written as its text in one of the `speeches`.
  * `file` names the assignment in error messages, and the name of a student stands for the answers.
  */
-export function gradesOf(
+export const gradesOf = (...given: Parameters<typeof gradesInParts>): Tried<Grades> => finish(gradesInParts(...given));
+
+/** The same, with a pause before each answer. */
+export function* gradesInParts(
   { tasks, sheets }: Sitting,
   library: Library,
   speeches: readonly Speech[],
   file = '',
-): Tried<Grades> {
+): MeasuredWork<Tried<Grades>> {
   const tooLong = tooManyHoursIn(tasks, library, file);
   if (tooLong !== null) return tooLong;
   const ofGoals = newStepCount();
   const students = sheets.map((sheet) => ({ sheet, count: newStepCount() }));
-  const rows = tryEach(tasks, (task): Tried<Row> => {
+  const rows: Row[] = [];
+  for (const task of tasks) {
     const pose = poserOf(library);
     const assigned = pose(task, file, ofGoals);
     if (!assigned.ok) return assigned;
-    const marks = tryEach(students, ({ sheet, count }): Tried<Mark> => {
+    const marks: Mark[] = [];
+    for (const { sheet, count } of students) {
+      yield (rows.length + marks.length / students.length) / tasks.length;
       const given = sheet.answers.find(({ id }) => id === task.id);
-      if (given === undefined || given.answer === null) return succeed(null);
+      if (given === undefined || given.answer === null) {
+        marks.push(null);
+        continue;
+      }
       const seen = pose(asSeen(task, given), sheet.name, count);
       if (!seen.ok) return seen;
       const mark = markOf(seen.value, answersFrom(seen.value, [given.answer].flat().map(String), speeches), count);
-      return succeed({ ...mark, hasOwnNumbers: seen.value !== assigned.value && given.ownSeed !== undefined });
-    });
-    return marks.ok ? succeed({ exercise: assigned.value, marks: marks.value }) : marks;
-  });
-  return rows.ok ? succeed({ students: sheets.map(({ name }) => name), rows: rows.value }) : rows;
+      marks.push({ ...mark, hasOwnNumbers: seen.value !== assigned.value && given.ownSeed !== undefined });
+    }
+    rows.push({ exercise: assigned.value, marks });
+  }
+  return succeed({ students: sheets.map(({ name }) => name), rows });
 }
 
 /** All that a class has been asked, or has answered. */

@@ -1,4 +1,4 @@
-import { type JSX, type ReactNode, useMemo } from 'react';
+import { type JSX, type ReactNode, useMemo, useState } from 'react';
 import { useWords } from '../../../engine/i18n/use-words';
 import { Button, Notice } from '../../../ui/controls';
 import { deleteWork } from '../../../ui/saving/delete-work';
@@ -9,7 +9,7 @@ import type { Exercise } from '../model/exercise';
 import { askedIn, type Grades, mistakesIn, tableOf, tasksIn } from '../model/grades';
 import type { SortedCodes } from '../model/sort-codes';
 import { showAssignment } from './assignment-actions';
-import { gradesIn } from './files';
+import { GradingProgress } from './grading-progress';
 import { useLibraryFor } from './library-for';
 import { OpenFiles } from './open-files';
 import { TaskTitle } from './own/own-task';
@@ -18,15 +18,24 @@ import { SaveGradebook } from './save-gradebook';
 import { saveTable } from './save-table';
 import { SharedStorageNote } from './storage-notes';
 import { gradesDeletion } from './teacher-deletions';
+import { useGrades } from './use-grades';
 import { useSay, useSpeech, useStudy, useStudyState } from './use-study';
 
 export function ClassReport({ name, graded }: { readonly name: string; readonly graded: Graded }): JSX.Element {
   const t = useWords();
   const { title, skipped } = graded;
   const library = useLibraryFor(tasksIn(graded));
-  const grades = useMemo(() => gradesIn(graded, library), [graded, library]);
+  const [isStopped, setStopped] = useState(false);
+  const grading = useGrades(graded, library, isStopped);
   return (
-    <Report name={name} title={title} grades={grades} tool={<OpenFiles label={t('study.grade.add')} />}>
+    <Report
+      name={name}
+      title={title}
+      grades={grading.isBusy ? null : grading.grades}
+      isBusy={grading.isBusy}
+      tool={<OpenFiles label={t('study.grade.add')} />}
+    >
+      {grading.isBusy && <GradingProgress share={grading.share} {...{ isStopped, setStopped }} />}
       {skipped.length > 0 && <Notice tone="error">{t('study.grade.skipped', { files: skipped })}</Notice>}
     </Report>
   );
@@ -99,10 +108,10 @@ export function Report({ name, title, grades, besides = [], codes, isBusy, tool,
           </Button>
         )}
       </div>
-      {grades === null && <Notice tone="error">{t('study.grade.unknown', { hasFile: true })}</Notice>}
+      {grades === null && !isBusy && <Notice tone="error">{t('study.grade.unknown', { hasFile: true })}</Notice>}
       {children}
       {grades && <SaveGradebook graded={{ title, grades, codes }} isBusy={isBusy === true} />}
-      <Marks head={head} table={table} count={rows.length} />
+      {grades && <Marks head={head} table={table} count={rows.length} />}
       <ol className="study-tasks">
         {tasks.map(({ row, position }) => (
           <li key={position}>

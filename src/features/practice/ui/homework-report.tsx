@@ -12,6 +12,7 @@ import type { Library } from '../model/task';
 import { Report } from './class-report';
 import { CodeRemarks } from './code-remarks';
 import { gradesIn } from './files';
+import { GradingProgress } from './grading-progress';
 import { useLibraryFor } from './library-for';
 import { OpenFiles } from './open-files';
 import { PasteCodes } from './paste-codes';
@@ -28,7 +29,8 @@ export function HomeworkReport({ name, graded }: { readonly name: string; readon
   const codes = graded.homework?.codes;
   const { accepted, rejected, notes } = useMemo(() => sortCodes(homework, codes ?? []), [homework, codes]);
   const blank = useMemo(() => gradesIn({ tasks: homework.tasks, sheets: [] }, library), [homework, library]);
-  const students = useMarks({ homework, blank, library }, accepted);
+  const [isStopped, setStopped] = useState(false);
+  const students = useMarks({ homework, blank, library }, accepted, isStopped);
   const isBusy = blank !== null && students.length < accepted.length;
   return (
     <Report
@@ -55,6 +57,7 @@ export function HomeworkReport({ name, graded }: { readonly name: string; readon
       <p role="status" data-testid="study-graded">
         {t('gradebook.code.graded', { isBusy, done: students.length, all: accepted.length, rejected: rejected.length })}
       </p>
+      {isBusy && <GradingProgress share={students.length / accepted.length} {...{ isStopped, setStopped }} />}
       <CodeRemarks homework={homework} remarks={rejected} kind="rejected" />
       {notes.length > 0 && <p>{t('gradebook.code.notes')}</p>}
       <CodeRemarks homework={homework} remarks={notes} kind="noted" />
@@ -69,17 +72,17 @@ interface Grading {
 }
 
 /** The students who are graded so far. Each has runs of their own, so it grades one at a time, and the page stays usable. */
-function useMarks({ homework, blank, library }: Grading, accepted: readonly Accepted[]) {
+function useMarks({ homework, blank, library }: Grading, accepted: readonly Accepted[], isStopped: boolean) {
   const [known, setKnown] = useState<ReadonlyMap<string, readonly Mark[]>>(new Map());
   const next = accepted.find(({ submission }) => !known.has(submission.code));
   useEffect(() => {
-    if (next === undefined || blank === null) return;
+    if (next === undefined || blank === null || isStopped) return;
     // A browser slows down the timers of a hidden tab, but not its messages.
     const { port1, port2 } = new MessageChannel();
     port1.onmessage = () => setKnown(new Map(known).set(next.submission.code, marksOf(homework, blank, next, library)));
     port2.postMessage(null);
     return () => port1.close();
-  }, [next, known, homework, blank, library]);
+  }, [next, known, homework, blank, library, isStopped]);
   return accepted.flatMap((each) => {
     const marks = known.get(each.submission.code);
     return marks ? { ...each, marks } : [];

@@ -4,6 +4,7 @@ import { useWords } from '../../../engine/i18n/use-words';
 import type { Registry } from '../../../engine/runs/registry';
 import { usePageStore } from '../../../state/page/use-page';
 import { Button, Notice, TextArea } from '../../../ui/controls';
+import { Progress } from '../../../ui/controls/progress';
 import { takeFiles } from '../../../ui/files/choose-file';
 import { useOpenFiles } from '../../../ui/files/use-open-files';
 import { CheckScreen } from '../../check/ui/check-screen';
@@ -41,7 +42,7 @@ export function LogsDialog({ registry }: { readonly registry: Registry }): JSX.E
       {problem && <Notice tone="error">{t(problem)}</Notice>}
       <div className="real">
         {percent !== null ? (
-          <Progress percent={percent} />
+          <Reading percent={percent} />
         ) : report ? (
           <Diagnosis report={report} scenarios={registry.scenarios} />
         ) : (
@@ -94,14 +95,13 @@ const commands = [
   'journalctl -u etcd -o short-precise > node-1.log',
 ];
 
-function Progress({ percent }: { readonly percent: number }): JSX.Element {
+function Reading({ percent }: { readonly percent: number }): JSX.Element {
   const t = useWords();
+  const label = t('real-logs.reading', { percent });
   return (
     <p className="field-row">
-      <label>
-        {t('real-logs.reading', { percent })} <progress max={100} value={percent} />
-      </label>
-      <Button onClick={() => stopReading()}>{t('real-logs.cancel')}</Button>
+      {label}
+      <Progress label={label} share={percent / 100} onPress={() => stopReading()} />
     </p>
   );
 }

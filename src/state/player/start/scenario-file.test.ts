@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { openScenario } from '../../../engine/runs/opening';
 import { entry } from '../player-fixture';
-import { readScenarioFile } from './scenario-file';
+import { readScenarioFile, readScenarioInParts } from './scenario-file';
 
 const read = (...lines: string[]) => readScenarioFile({ file: 'mine.txt', text: lines.join('\n') }, [entry]);
 const front = ['---', 'title: Mine', 'servers: 3', '---'];
@@ -10,6 +11,13 @@ describe('a scenario file', () => {
     const { scenario, notice } = read(...front, 'run settled', 'expect leader S3');
     expect(notice).toBeNull();
     expect(scenario).toMatchObject({ id: 'mine', parts: { fields: { title: 'Mine' }, firstLine: 5 } });
+  });
+
+  it('reports its progress, and brings the run that the player would make', () => {
+    const text = [...front, 'run settled', 'note "Now S3 dies."', 'crash S3', 'run settled'].join('\n');
+    expect([...readScenarioInParts({ file: 'mine.txt', text }, [entry])]).toEqual([0.25, 0.5, 0.75, 1]);
+    const { scenario, run } = read(text);
+    expect({ ok: true, ...run }).toEqual(openScenario(scenario, { entries: [entry] }));
   });
 
   it('does not open if it is empty', () => {

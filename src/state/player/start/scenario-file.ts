@@ -1,9 +1,11 @@
 import type { ProtocolEntry } from '../../../engine/contract/entry';
 import type { Notice } from '../../../engine/runs/notice';
+import type { OpenRun } from '../../../engine/runs/opening';
 import type { ScenarioSource } from '../../../engine/runs/registry';
+import { finish, type MeasuredWork } from '../../../engine/runs/work';
 import type { Source } from '../../../engine/scenario/cut';
 import { cutScenario } from '../../../engine/scenario/front-matter';
-import { perform } from '../../../engine/scenario/play';
+import { notesIn, performInParts } from '../../../engine/scenario/play';
 import type { Diagnostic } from '../../../engine/scenario/problem';
 import { shortFound } from '../../../engine/scenario/problem';
 import { readParts } from '../../../engine/scenario/script';
@@ -12,10 +14,15 @@ import { readParts } from '../../../engine/scenario/script';
 interface ScenarioFile {
   readonly scenario: ScenarioSource | null;
   readonly notice: Notice | null;
+  /** The run of `scenario`, so that the player need not simulate it again. */
+  readonly run?: OpenRun;
 }
 
 /** Reads a scenario and runs it once, like the command line. A scenario can run even if an expectation fails, or with a warning. */
-export function readScenarioFile(source: Source, entries: readonly ProtocolEntry[]): ScenarioFile {
+export const readScenarioFile = (source: Source, entries: readonly ProtocolEntry[]): ScenarioFile =>
+  finish(readScenarioInParts(source, entries));
+
+export function* readScenarioInParts(source: Source, entries: readonly ProtocolEntry[]): MeasuredWork<ScenarioFile> {
   const { file } = source;
   // An empty text is a valid scenario, but a file without a text is a mistake.
   if (source.text.trim() === '') return { scenario: null, notice: { kind: 'error', id: 'import.empty', values: {} } };
@@ -23,7 +30,7 @@ export function readScenarioFile(source: Source, entries: readonly ProtocolEntry
   if (!cut.ok) return mistake(cut.problems[0]);
   const read = readParts({ ...cut, file }, entries);
   if (!read.ok) return mistake(read.problems[0]);
-  const { refused, unreached, failedExpectations } = perform(read.script);
+  const { trace, scenes, refused, unreached, failedExpectations } = yield* performInParts(read.script);
   const stopped = refused ?? unreached;
   if (stopped !== null) return mistake(stopped);
   const [failure] = failedExpectations.map(({ command: { place, text }, outcome }): Notice => {
@@ -31,7 +38,9 @@ export function readScenarioFile(source: Source, entries: readonly ProtocolEntry
     return { kind: 'error', id: 'import.expectation', values: { file, line: place.line, wanted: text, found } };
   });
   const notice = failure ?? mistake(read.script.warnings[0]).notice;
-  return { scenario: { id: file.replace(/\.txt$/i, ''), parts: cut.parts }, notice };
+  const scenario = { id: file.replace(/\.txt$/i, ''), parts: cut.parts };
+  const run = { entry: read.script.entry, scenario, trace, notes: notesIn({ trace, scenes }), problem: null };
+  return { scenario, notice, run };
 }
 
 function mistake(problem: Diagnostic | undefined): ScenarioFile {

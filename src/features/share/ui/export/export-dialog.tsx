@@ -7,8 +7,9 @@ import { useDialogId, usePage, usePageStore } from '../../../../state/page/use-p
 import type { PlayerState } from '../../../../state/player/contract';
 import { usePlayerStore } from '../../../../state/player/use-player';
 import { isViewOpenOn, useShownView } from '../../../../ui/band/shown-view';
-import { Button, Tabs } from '../../../../ui/controls';
+import { Tabs } from '../../../../ui/controls';
 import { Dialog } from '../../../../ui/controls/dialog';
+import { Progress } from '../../../../ui/controls/progress';
 import { shownTheme } from '../../../../ui/hooks/preferences';
 import type { SharePorts } from '../ports';
 import { ExportPanel } from './export-panel';
@@ -105,14 +106,7 @@ function ExportFooter({ exporter: { state, cancel } }: { readonly exporter: Expo
       <p className="is-wide" role={state.type === 'failed' ? 'alert' : 'status'} data-testid="export-said">
         {isBusy ? making : state.said.map((sentence) => t(sentence)).join(' ')}
       </p>
-      {isBusy && (
-        <>
-          <progress max={1} value={state.share} aria-label={making} />
-          <Button data-testid="export-cancel" onClick={cancel}>
-            {t('export.cancel')}
-          </Button>
-        </>
-      )}
+      {isBusy && <Progress label={making} share={state.share} onPress={cancel} />}
     </div>
   );
 }

@@ -1,0 +1,41 @@
+import { inParts } from './in-parts';
+
+/** A shorter wait needs no explanation, and ends before the user can do anything else. */
+const quietMs = 1000;
+/** The user only waits, so the page need not paint often. */
+const partMs = 60;
+
+export interface ProgressView {
+  show(share: number): void;
+  close(): void;
+}
+
+/** Does work that yields its share from 0 to 1. Once that takes long, it opens a view. Null if the user cancels there. */
+export async function withProgress<T>(
+  work: Iterator<number, T>,
+  openView: (cancel: () => void) => ProgressView,
+): Promise<T | null> {
+  for (const end = performance.now() + quietMs; performance.now() < end; ) {
+    const { done, value } = work.next();
+    if (done) return value;
+  }
+  const stop = new AbortController();
+  const view = openView(() => stop.abort());
+  try {
+    return await inParts(shownIn(view, work), stop.signal, partMs);
+  } catch (error) {
+    if (error === stop.signal.reason) return null;
+    throw error;
+  } finally {
+    view.close();
+  }
+}
+
+function* shownIn<T>(view: ProgressView, work: Iterator<number, T>): Generator<void, T> {
+  for (;;) {
+    yield;
+    const { done, value } = work.next();
+    if (done) return value;
+    view.show(value);
+  }
+}
