@@ -45,7 +45,10 @@ function Chart({ spec }: { readonly spec: ChartSpec }): JSX.Element {
   // biome-ignore lint/correctness/useExhaustiveDependencies: the rest of the spec needs no other protocols
   const load = useCallback(() => loadChart(spec, loadedRegistry(), page.getState().language), [needs, page]);
   const { data: entries, hasFailed } = useLoaded(load, attempt);
-  const state = useChart(spec, entries);
+  const [stoppedSpec, setStoppedSpec] = useState<string | null>(null);
+  // An export needs the whole chart.
+  const isStopped = stoppedSpec === printSpec(spec) && dialog !== 'export' && dialog !== 'share';
+  const state = useChart(spec, entries, undefined, isStopped);
   const drawn = state.status === 'drawn' ? state : null;
   const { watched, isOpening, watch } = useWatching(printSpec(spec), drawn);
   const question = t(`experiments.${id}.question`);
@@ -63,6 +66,8 @@ function Chart({ spec }: { readonly spec: ChartSpec }): JSX.Element {
           <Reason
             chart={drawn?.chart ?? null}
             task={isOpening ? 'opening' : state.status === 'planning' && !hasFailed ? 'preparing' : null}
+            isStopped={isStopped}
+            onPress={() => setStoppedSpec(isStopped ? null : printSpec(spec))}
           />
         }
         tabs={
@@ -103,12 +108,18 @@ interface ReasonProps {
   readonly chart: ChartData | null;
   /** What the page does besides the runs. */
   readonly task: 'preparing' | 'opening' | null;
+  readonly isStopped: boolean;
+  /** Cancels the runs, or continues them. */
+  onPress(): void;
 }
 
 /** The reason keeps its room while the progress shows over it, so the chart does not move. */
-function Reason({ chart, task }: ReasonProps): JSX.Element {
+function Reason({ chart, task, isStopped, onPress }: ReasonProps): JSX.Element {
   const t = useWords();
-  const counted = chart && !chart.headline && t('experiments.page.progress', { done: chart.done, total: chart.total });
+  const counted =
+    chart &&
+    !chart.headline &&
+    t(`experiments.page.${isStopped ? 'stopped' : 'progress'}`, { done: chart.done, total: chart.total });
   const progress = task === null ? counted : t(`experiments.page.${task}`);
   return (
     <div className="experiment-reason">
@@ -117,7 +128,17 @@ function Reason({ chart, task }: ReasonProps): JSX.Element {
           {chart.reason && t(chart.reason)} {t('experiments.page.hint')}
         </p>
       )}
-      {progress && <p>{progress}</p>}
+      {progress && (
+        <p>
+          {progress}
+          {task === null && ' · '}
+          {task === null && (
+            <button type="button" className="text-link" onClick={onPress}>
+              {t(isStopped ? 'app.continue' : 'app.cancel')}
+            </button>
+          )}
+        </p>
+      )}
       <span className="visually-hidden" role="status">
         {chart?.headline && t(chart.headline)}
       </span>

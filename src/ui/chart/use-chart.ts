@@ -17,24 +17,29 @@ export type ChartState =
 const renderEveryMs = 250;
 
 /**
- * Computes a chart in short parts, and renders as its dots come. Unmounting stops the work. `entries` come from `loadChart`,
- * and nothing starts while they are null. No argument needs to keep its identity.
+ * Computes a chart in short parts, and renders as its dots come. Unmounting stops the work, and so does `isStopped`. `entries`
+ * come from `loadChart`, and nothing starts while they are null. No argument needs to keep its identity.
  */
-export function useChart(spec: ChartSpec, entries: readonly ProtocolEntry[] | null, budget?: number): ChartState {
+export function useChart(
+  spec: ChartSpec,
+  entries: readonly ProtocolEntry[] | null,
+  budget?: number,
+  isStopped = false,
+): ChartState {
   const key = `${printSpec(spec)} ${budget}`;
   const isLoaded = entries !== null;
   const [latest, setLatest] = useState<{ readonly key: string; readonly state: ChartState } | null>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the key stands for the spec
-  const first = useMemo(() => stateOf(spec, budget), [key]);
+  const first = useMemo(() => stateOf(spec, budget), [key, isStopped]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the key stands for the spec, and for its entries
   useEffect(() => {
-    if (entries === null) return;
+    if (entries === null || isStopped) return;
     const stop = startInParts(compute(spec, budget, entries, () => setLatest({ key, state: stateOf(spec, budget) })));
     return () => {
       stop();
       setLatest(null);
     };
-  }, [key, isLoaded]);
+  }, [key, isLoaded, isStopped]);
   return latest?.key === key ? latest.state : first;
 }
 
