@@ -4,6 +4,7 @@ import '../../src/cli/provide-texts';
 import { readFileSync } from 'node:fs';
 import { entries } from '../../src/cli/entries';
 import { shippedScenarios } from '../../src/cli/shipped';
+import { defaultSpec } from '../../src/engine/experiments/chart-spec';
 import { perform } from '../../src/engine/scenario/play';
 import { readScript } from '../../src/engine/scenario/read-script';
 import { tell } from '../../src/engine/story/telling';
@@ -15,6 +16,7 @@ import { liveCluster } from '../../src/state/player/live/live-fixture';
 import { toldRun } from '../../src/state/player/story/told-run';
 import { stopwatch } from '../stopwatch';
 import { measureCheck } from './checker';
+import { measureChart } from './experiment';
 import { measureProtocol } from './protocol';
 import { measureSeek } from './seek';
 
@@ -27,10 +29,16 @@ const waits = {
   'later kill, ZooKeeper, 25 servers': () => laterKillMs('zookeeper', 25),
   'later kill, Raft, 5 servers': () => laterKillMs('raft', 5),
   'later kill, Raft, 25 servers': () => laterKillMs('raft', 25),
-  'a minute of Raft, 5 servers': raftMinuteMs,
+  'a minute of Raft, 5 servers': () => raftMinuteMs(5),
+  'a minute of Raft, 9 servers': () => raftMinuteMs(9),
   'all shipped runs': shippedRunsMs,
   checker: checkerMs,
-  grading: gradingMs,
+  'grading 300 students': gradingMs,
+  'chart, raft-timeouts': () => measureChart(defaultSpec('raft-timeouts')).completeMs,
+  'chart, outage': () => measureChart(defaultSpec('outage')).completeMs,
+  'chart, distance': () => measureChart(defaultSpec('distance')).completeMs,
+  'chart, moment': () => measureChart(defaultSpec('moment')).completeMs,
+  'chart, random-faults': () => measureChart(defaultSpec('random-faults')).completeMs,
   'jump, p99': () => measureSeek({ servers: 5, lengths: [100_000], seeks: 500 }).places[0].p99Ms,
 };
 export type WaitName = keyof typeof waits;
@@ -59,10 +67,10 @@ function laterKillMs(protocol: string, servers: number): number {
 }
 
 /** The processor time of all threads for a simulated minute with a write every 100 ms. */
-function raftMinuteMs(): number {
+function raftMinuteMs(servers: number): number {
   const { processorMs, simulatedMs } = measureProtocol({
     name: 'raft',
-    servers: 5,
+    servers,
     steps: 100_000,
     warmUpSteps: 20_000,
   });
@@ -87,13 +95,13 @@ async function checkerMs(): Promise<number> {
   return seconds * 1000;
 }
 
-/** Grading finds the right answers by making each student's own runs. This class has 100 students, with one task of each kind. */
+/** Grading finds the right answers by making each student's own runs. The homework has every sixth question, which makes 29 tasks. */
 async function gradingMs(): Promise<number> {
   const { library } = await import('../../test/study/fixture');
-  const ids = ['who-leads', 'kinds-of-znodes', 'two-phases-in-order', 'be-the-voter', 'stop-all-writes'];
+  const ids = library.questions.filter((_, i) => i % 6 === 0).map(({ id }) => id);
   const homework = homeworkOf({ title: 'Week 3', tasks: ids.map((id) => todaysTask(library.questions, id, 1)) });
   const lap = stopwatch();
-  for (let student = 0; student < 100; student++) {
+  for (let student = 0; student < 300; student++) {
     const handedIn = { student: String(student), answers: ids.map(() => [0]) };
     if (marksOf(homework, { rows: [] }, handedIn, library).includes(null)) throw new Error('each task gets a mark');
   }
