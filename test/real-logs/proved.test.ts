@@ -239,3 +239,21 @@ it.each([
     expect(lines).toEqual(expected);
   }
 });
+
+describe('a line of etcd with whole seconds', () => {
+  const fine = (ms, message) => `${clock(5)}.${ms}000 I | etcdserver: ${message}\n`;
+  const coarse = (message) => `raft2026/01/01 10:00:05 INFO: ${message}\n`;
+  const start = (ms, id) => fine(ms, `starting member ${id} in cluster c1`);
+  const texts = {
+    a: start(700, 'a1') + coarse('a1 became candidate at term 2') + coarse('a1 became leader at term 2'),
+    b: start(100, 'b2') + coarse('raft.node: b2 elected leader a1 at term 2'),
+  };
+
+  it('is newer than the start before it', async () => {
+    expect(await standingIn(texts)).toEqual(['a1 leads', 'b2 follows']);
+  });
+
+  it('does not date a win before its campaign', async () => {
+    expect(await storyOn(texts)).toMatch(/a1 asks for votes.*a1 leads term 2/s);
+  });
+});

@@ -10,7 +10,7 @@ import { marksOf } from './marks';
 import { memberFindings, memberMoments, removalsOf } from './member-story';
 import { membersOf } from './members';
 import { messages } from './messages';
-import { disksOf, latencyMs, momentsOf, searchesOf, startsAndStops } from './moments';
+import { disksOf, latencyMs, momentsOf, searchesOf } from './moments';
 import { refusalsIn } from './refusals';
 import { reignsOf } from './reigns';
 import { catalogue } from './say';
@@ -44,11 +44,7 @@ export const raftLogs = systemOf<Line>({
       searches: searchesOf(inside, members),
       disks: disksOf(inside),
       marks: marksOf(log),
-      moments: [
-        ...momentsOf(inside, members, reigns),
-        ...startsAndStops(log, members),
-        ...memberMoments(log, members, reigns),
-      ],
+      moments: [...momentsOf(log, members, reigns), ...memberMoments(log, members, reigns)],
       remarks: remarksOf(log),
     };
   },

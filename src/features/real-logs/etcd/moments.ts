@@ -32,8 +32,10 @@ export const latencyMs = 1;
 
 const positionText = ([term, index]: Position): string => `${term}:${index}`;
 
-export function momentsOf(log: Lines, members: Members, reigns: readonly Reign[]): readonly Moment[] {
-  const { nameOf } = members;
+/** In the order of the lines, because a line with whole seconds can have the same time as the start before it. */
+export function momentsOf(whole: Lines, members: Members, reigns: readonly Reign[]): readonly Moment[] {
+  const { nameOf, inside: log } = members;
+  const ofMembers = new Set(log.events);
   const firstCampaigns = new Set(campaignsOf(log).map(([first]) => first));
   const ofEvent = (event: Seen): readonly Moment[] => {
     const { at, by: id } = event;
@@ -92,7 +94,10 @@ export function momentsOf(log: Lines, members: Members, reigns: readonly Reign[]
       return said || moment.lines ? moment : { at, id, change, lines: linesOf(event) };
     });
   return [
-    ...log.events.flatMap(withLines),
+    ...whole.events.flatMap((event) => {
+      if (event.kind === 'start' || event.kind === 'stops') return startOrStop(event, members);
+      return ofMembers.has(event) ? withLines(event) : [];
+    }),
     // Only a member without a log needs this. The others say themselves what they did.
     ...blamingTimeouts(log, members).flatMap((event) => {
       const { at, peer: id } = event;
@@ -103,20 +108,19 @@ export function momentsOf(log: Lines, members: Members, reigns: readonly Reign[]
 }
 
 /** These are told for removed members too, which keep that role. A finding tells a forced start. */
-export const startsAndStops = (log: Lines, { nameOf, removalAt }: Members): readonly Moment[] =>
-  [...log.all('start'), ...log.all('stops')].map((event) => {
-    const { at, by: id } = event;
-    const [kind, role] = event.kind === 'start' ? (['starts', 'starting'] as const) : (['stops', 'stopped'] as const);
-    const said = told(kind, { name: isNamed(id) ? nameOf(id) : 'nameless' }, event);
-    const isForced = event.kind === 'start' && event.how === 'forced';
-    return {
-      at,
-      id,
-      lines: said.proof.lines,
-      ...(!removalAt(id, at) && { change: becomes(role) }),
-      ...(!isForced && { said }),
-    };
-  });
+function startOrStop(event: Seen<'start' | 'stops'>, { nameOf, removalAt }: Members): Moment {
+  const { at, by: id } = event;
+  const [kind, role] = event.kind === 'start' ? (['starts', 'starting'] as const) : (['stops', 'stopped'] as const);
+  const said = told(kind, { name: isNamed(id) ? nameOf(id) : 'nameless' }, event);
+  const isForced = event.kind === 'start' && event.how === 'forced';
+  return {
+    at,
+    id,
+    lines: said.proof.lines,
+    ...(!removalAt(id, at) && { change: becomes(role) }),
+    ...(!isForced && { said }),
+  };
+}
 
 /** A leader that finds no successor takes this long to shut down. */
 const stoppingMs = 30_000;

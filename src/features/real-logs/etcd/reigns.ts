@@ -26,7 +26,7 @@ export function reignsOf(log: Lines, members: Members): readonly Reign[] {
         return {
           id: leaderIn(first),
           epoch: first.term,
-          from: first.at,
+          from: beginningOf(first, others),
           wonBy: null,
           voters: distinct([leaderIn(first), ...own.map((vote) => (vote.kind === 'counts' ? vote.peer : vote.by))]),
           proof: known(linesOf(first, others.slice(0, 4))),
@@ -38,6 +38,13 @@ export function reignsOf(log: Lines, members: Members): readonly Reign[] {
 }
 
 type Claim = Seen<'leads' | 'knowsLeader'>;
+
+/** A line with whole seconds shows only the earliest possible time. No follower knows of a win before the winner's own line. */
+function beginningOf(first: Claim, others: readonly Claim[]): number {
+  const own = others.find(({ kind }) => kind === 'leads');
+  const secondOf = ({ at }: Claim): number => Math.floor(at / 1000);
+  return first.isCoarse && first.kind !== 'leads' && own && secondOf(own) === secondOf(first) ? own.at : first.at;
+}
 
 /** After a restore, a member can win the same term again. Then one that knew it as the leader has started, and has voted or won anew. */
 function electionsIn(claims: readonly Claim[], votes: readonly Seen[], log: Lines) {
