@@ -1,11 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { repeatStep, worldAfter, worldAt } from '../../src/engine/kernel/run';
+import { repeatStep, runTo, worldAfter, worldAt } from '../../src/engine/kernel/run';
 import { at } from '../../src/engine/kernel/vector';
 import { cachedStep, withoutWorldCache } from '../../src/engine/kernel/world-cache';
+import { foresee } from '../../src/engine/runs/foresee';
 import { handlingsFrom } from '../../src/engine/story/handling';
 import { played } from '../scenarios/random-play';
 
-const runOf = (seed) => played(`servers: 3\nseed: ${seed}`).trace;
+function runOf(seed) {
+  const { trace, entry } = played(`servers: 3\nseed: ${seed}`, 'run 5ms');
+  return foresee(trace, entry);
+}
 
 describe('the cache of worlds', () => {
   it('spares a replay right after the simulation', () => {
@@ -13,6 +17,16 @@ describe('the cache of worlds', () => {
     const withoutMachines = { ...trace, protocol: null };
     const world = worldAfter(withoutMachines, worldAt(withoutMachines, 19), at(trace.steps, 20));
     expect(world).toEqual(withoutWorldCache(() => worldAt(trace, 20)));
+  });
+
+  it('keeps no world of a run that nobody is about to tell', () => {
+    const { setup, steps } = runTo(played('servers: 3', '').trace, 30);
+    expect(cachedStep(setup, at(steps, 20))).toBeNull();
+  });
+
+  it('keeps the first worlds of a long scenario, which the story reads first', () => {
+    const { setup, steps } = played('protocol: raft\nservers: 3', 'run 10s').trace;
+    expect([20, 500].map((index) => cachedStep(setup, at(steps, index))?.step.index)).toEqual([20, undefined]);
   });
 
   it('never returns the world of another run', () => {

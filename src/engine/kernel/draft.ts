@@ -1,7 +1,7 @@
 import { type AgendaItem, insert } from './agenda';
 import { type Instant, instant, type MessageId, messageId, type StepIndex } from './ids';
 import type { ProtocolTypes } from './protocol';
-import type { Link, Process, Running, Timer, World } from './world';
+import { isRunning, type Link, type Process, type Running, type Timer, type World } from './world';
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
@@ -113,21 +113,15 @@ export function setTimer<P extends ProtocolTypes>(
   ownProcess(draft, position, process).timers = timers;
 }
 
-/** Changes a process in any status. It copies with a spread, which is slow, so use it only for rare events. */
+/** Changes a process in any status. */
 export function changeProcess<P extends ProtocolTypes>(
   draft: Draft<P>,
   position: number,
   part: Partial<Running<P>>,
 ): void {
   const process = draft.processes[position] as Process<P>;
-  // No finished world contains this copy yet, so it can change in place.
-  if (process === draft.copiedProcess) {
-    Object.assign(process, part);
-    return;
-  }
-  const own = { ...process, ...part } as Process<P>;
-  draft.copiedProcess = own;
-  setProcess(draft, position, own);
+  if (isRunning(process)) Object.assign(ownProcess(draft, position, process), part);
+  else setProcess(draft, position, { ...process, ...part } as Process<P>);
 }
 
 export function setLink<P extends ProtocolTypes>(draft: Draft<P>, from: number, to: number, link: Link<P>): void {

@@ -3,6 +3,7 @@ import type { ProtocolTypes } from '../kernel/protocol';
 import { begin } from '../kernel/run';
 import type { Trace } from '../kernel/trace';
 import { at } from '../kernel/vector';
+import { cachingWorlds } from '../kernel/world-cache';
 import { brokenInvariants } from './check-expected';
 import type { Command } from './command';
 import { execute, type Outcome } from './execute';
@@ -47,12 +48,13 @@ export function* performInParts<P extends ProtocolTypes>({
   entry,
   setup,
 }: Script<P>): Generator<number, Performance<P>> {
-  let trace = begin(entry.protocol, setup);
+  const start = begin(entry.protocol, setup);
+  let trace = start;
   let clock = trace.head.world.now;
   const scenes: Scene<P>[] = [];
   for (const command of commands) {
     const before = trace.steps.length;
-    const executed = execute(trace, command, entry, clock);
+    const executed = cachingWorlds(start, () => execute(trace, command, entry, clock));
     const { outcome } = executed;
     ({ trace, clock } = executed);
     scenes.push({ command, outcome, clock, before, after: trace.steps.length });

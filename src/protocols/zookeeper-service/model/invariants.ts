@@ -15,7 +15,7 @@ import type { ServerContext, ZooKeeper } from '../../zookeeper/model/state';
 import { shortZxid } from '../../zookeeper/model/zxid';
 import type { ClientContext } from './client/state';
 import { servingOf } from './server/turn';
-import { clientOf, clientsIn, serverOf, serversIn } from './servers-only';
+import { clientOf, clientsIn, serverOf, withoutClients } from './servers-only';
 import { askerOf, type Service } from './state';
 import { firstTree } from './tree/first-tree';
 import { withFirstVersion } from './tree/members';
@@ -45,7 +45,7 @@ interface Ghost {
 export const auditor: Auditor<Service> = {
   invariants: [...agreement.invariants, ...invariants],
   begin: (world): Ghost => ({
-    agreement: agreement.begin(serversIn(world)),
+    agreement: agreement.begin(withoutClients(world)),
     trees: vectorOf([firstTree(world.setup.config)]),
     written: null,
     broken: [],
@@ -66,8 +66,8 @@ export const auditor: Auditor<Service> = {
     if (server === null) return [ghost, []];
     const [inner, broken] = agreement.observe(
       ghost.agreement,
-      serversIn(before),
-      serversIn(after),
+      withoutClients(before),
+      withoutClients(after),
       step as unknown as Step<ZooKeeper>,
     );
     const own = inner === ghost.agreement ? ghost : { ...ghost, agreement: inner };

@@ -16,15 +16,17 @@ const serversOf = oncePer((setup: World<Service>['setup']) => ({
   processes: setup.processes.slice(0, serverCount({ setup })),
 }));
 
-/** Always the same object for one world, because ZooKeeper's story caches by world. */
-export const serversIn = oncePer((world: World<Service>): World<ZooKeeper> => {
+export function withoutClients(world: World<Service>): World<ZooKeeper> {
   const setup = serversOf(world.setup);
   return {
     ...world,
     setup,
     processes: world.processes.slice(0, setup.processes.length),
   } as unknown as World<ZooKeeper>;
-});
+}
+
+/** Always the same object for one world, because ZooKeeper's story caches by world. That is too slow for every step of a run. */
+export const serversIn = oncePer(withoutClients);
 
 /** Only its last world is without clients. Earlier ones are replayed, which needs all processes. */
 export const withServersOnly = (trace: Trace<Service>): Trace<ZooKeeper> =>
