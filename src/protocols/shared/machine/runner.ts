@@ -26,6 +26,8 @@ export interface Snapshot {
 /** Runs a machine with XState's pure functions, and remembers the routes that they take. */
 export interface Runner {
   start(input: unknown): Snapshot;
+  /** What `start` has done so far. */
+  routeOfStart(): Route | null;
   /** Null if no transition takes the event. */
   transition(before: Snapshot, event: EventObject): Snapshot | null;
   /** What `transition` has done so far with such an event in this state. */
@@ -52,6 +54,7 @@ export const runnerOf = oncePer((original: AnyStateMachine): Runner => {
   const machine = watchedMachine(original, (call) => calls.push(call));
   const logic = logicOf(machine);
   const stateOf = statesOf(machine);
+  let starts: Route | null = null;
   const shared = ({ value, context }: AnyMachineSnapshot): Snapshot => ({
     value: stateOf(value).snapshot.value,
     context,
@@ -81,8 +84,11 @@ export const runnerOf = oncePer((original: AnyStateMachine): Runner => {
       calls.length = 0;
       const [snapshot] = initialTransition(logic, input);
       if (snapshot.status === 'error') throw snapshot.error;
-      return shared(snapshot);
+      const first = shared(snapshot);
+      if (recorder.moves === null) starts = withRoute(starts, calls, first.value);
+      return first;
     },
+    routeOfStart: () => starts,
     transition(before, event) {
       const after = watchedTransition(before, event);
       // A view repeats a step whose route is usually known.

@@ -79,6 +79,14 @@ describe('a step of a machine', () => {
     ]);
   });
 
+  it('starts from the input of each process, also on a remembered route', () => {
+    for (const _ of ['from XState', 'remembered']) {
+      expect(start(eater, { meals: 0 })).toStrictEqual([sitting(0), ['hello']]);
+      expect(start(eater, { meals: 3 })).toStrictEqual([{ value: 'asleep', context: 3 }, ['hello', 'yawn', 'snore']]);
+      expect(start(eater, { meals: 1 })).toStrictEqual([sitting(1), ['hello']]);
+    }
+  });
+
   it('does not hide an error in the start', () => {
     const isFull = () => {
       throw new Error('broken on purpose');
