@@ -4,12 +4,12 @@ import { type Instant, instant } from '../kernel/ids';
 import { runLimits } from '../kernel/limits';
 import { begin, extend } from '../kernel/run';
 import type { AnyTrace } from '../runs/any-trace';
-import { runLine } from '../runs/command-line';
 import { asRead } from '../runs/front-matter-text';
 import { runToRest } from '../runs/run-to-rest';
 import type { Work } from '../runs/work';
+import { execute } from '../scenario/execute';
 import { writeDuration } from '../scenario/quantities';
-import { readParts } from '../scenario/script';
+import { type ClusterReading, readCluster } from '../scenario/read-cluster';
 import type { Fields } from './chart-spec';
 
 /**
@@ -18,6 +18,7 @@ import type { Fields } from './chart-spec';
  */
 export interface Recording {
   readonly entry: ProtocolEntry;
+  readonly readCommand: ClusterReading['readCommand'];
   readonly fields: Fields;
   readonly lines: readonly string[];
   readonly trace: AnyTrace;
@@ -29,19 +30,20 @@ const stepsInPart = 16;
 
 export function startRecording(front: Fields, entries: readonly ProtocolEntry[]): Recording {
   const fields = asRead(front);
-  const read = readParts({ file: 'experiment', parts: { fields, firstLine: 1, lines: [] } }, entries);
+  const read = readCluster(fields, entries, { file: 'experiment', line: 1, column: 1 });
   assert(read.ok, 'the setup of an experiment is valid');
-  const { entry, setup } = read.script;
+  const { entry, setup, readCommand } = read.value;
   const trace = begin(entry.protocol, setup);
-  return { entry, fields, lines: [], trace, clock: trace.head.world.now };
+  return { entry, readCommand, fields, lines: [], trace, clock: trace.head.world.now };
 }
 
 /** Adds commands that are possible and take few steps. */
 export function withLines(recording: Recording, ...lines: readonly string[]): Recording {
   let { trace, clock } = recording;
   for (const line of lines) {
-    const result = runLine(line, recording.entry, trace, clock);
-    assert(result.type === 'done', `an experiment can run "${line}"`);
+    const read = recording.readCommand(line);
+    const result = read.ok && read.command !== null ? execute(trace, read.command, recording.entry, clock) : null;
+    assert(result !== null && !('problem' in result.outcome), `an experiment can run "${line}"`);
     ({ trace, clock } = result);
   }
   return { ...recording, lines: [...recording.lines, ...lines], trace, clock };

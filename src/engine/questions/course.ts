@@ -5,8 +5,8 @@ import { begin } from '../kernel/run';
 import { emptyVector, push, type Vector } from '../kernel/vector';
 import type { AnyWorld } from '../runs/any-trace';
 import { execute, type Progress } from '../scenario/execute';
-import type { Diagnostic, Place } from '../scenario/problem';
-import { readCommand, readHeader, readParts } from '../scenario/script';
+import type { Place } from '../scenario/problem';
+import { type ClusterReading, readCluster } from '../scenario/read-cluster';
 import { isOverLimit, newStepCount, type StepCount, studyLimits } from './limits';
 import { fail, succeed, type Tried, tooMuch } from './mistake';
 import { probe } from './probe';
@@ -16,8 +16,7 @@ import { filled, filledFields, filledLength, membersOf, type Values } from './va
 /** A run that a study file is making, with the values that it has drawn or read so far. */
 export interface Course extends Progress<ProtocolTypes> {
   readonly entry: ProtocolEntry;
-  /** The revision for which its lines were written. */
-  readonly revision: number;
+  readonly readCommand: ClusterReading['readCommand'];
   readonly values: Values;
   /** The number of steps before the question. Counting begins there. */
   readonly since: number;
@@ -41,16 +40,13 @@ export function beginCourse(
   count: StepCount = newStepCount(),
 ): Tried<Course> {
   const fields = filledFields(setup, values) as Fields;
-  const read = readParts(
-    { file: place.file, parts: { fields, firstLine: 1, lines: [] }, locate: () => place },
-    entries,
-  );
-  if (!read.ok) return { ok: false, problem: read.problems[0] as Diagnostic };
-  const { entry } = read.script;
-  const trace = begin(entry.protocol, read.script.setup);
+  const read = readCluster(fields, entries, place);
+  if (!read.ok) return read;
+  const { entry, readCommand } = read.value;
+  const trace = begin(entry.protocol, read.value.setup);
   return succeed({
     entry,
-    revision: readHeader(fields).revision,
+    readCommand,
     trace,
     clock: trace.head.world.now,
     values,
@@ -88,7 +84,7 @@ function followLine(course: Course, { text: written, place }: Line): Tried<Cours
   if (text === null) return tooMuch(place, written, 'commands');
   const [, name, wanted = ''] = /^let\s+([a-z]\w*)\s*[=＝]\s*(\S.*)$/s.exec(text) ?? [];
   if (name !== undefined) return withValue(course, name, { text: wanted.replace(/(^|\s)？(?=\s|$)/g, '$1?'), place });
-  const read = readCommand(text, course.entry, course.trace, course.revision);
+  const read = course.readCommand(text);
   if (!read.ok) return { ok: false, problem: { ...read.problem, ...place } };
   if (read.command === null) return succeed(course);
   const { trace, clock, outcome } = execute(course.trace, read.command, course.entry, course.clock);

@@ -6,7 +6,6 @@ import { nameIn } from '../kernel/world';
 import type { AnyTrace } from '../runs/any-trace';
 import type { Condition } from '../scenario/condition';
 import { meets } from '../scenario/meets';
-import { readCommand } from '../scenario/script';
 import type { Course } from './course';
 import { fail, succeed, type Tried, tryEach } from './mistake';
 import { isMap, type Line } from './study-file';
@@ -74,8 +73,8 @@ function readClause(course: Course, { text, place }: Line): Tried<Test> {
   return condition.ok ? succeed((past) => meets(past, condition.value, course.entry)) : condition;
 }
 
-function readCondition({ entry, trace, revision }: Course, { text, place }: Line): Tried<Condition<ProtocolTypes>> {
-  const read = readCommand(`run until ${text}`, entry, trace, revision);
+function readCondition({ readCommand }: Course, { text, place }: Line): Tried<Condition<ProtocolTypes>> {
+  const read = readCommand(`run until ${text}`);
   if (!read.ok) return { ok: false, problem: { ...read.problem, ...place } };
   const goal = read.command?.verb === 'run' ? read.command.until : null;
   return goal?.type === 'condition' ? succeed(goal.condition) : fail(place, text, 'scenario.expectation');
