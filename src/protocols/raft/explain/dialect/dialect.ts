@@ -4,7 +4,7 @@ import type { ProcessId } from '../../../../engine/kernel/ids';
 import type { Trace } from '../../../../engine/kernel/trace';
 import { at, slice } from '../../../../engine/kernel/vector';
 import { positionOf, processOf, type World } from '../../../../engine/kernel/world';
-import { upcoming } from '../../../shared/upcoming';
+import { hasUpcoming } from '../../../shared/upcoming';
 import { knowsCommits } from '../../model/confirmation';
 import { mayCampaign } from '../../model/election';
 import { peerOf } from '../../model/lead';
@@ -81,9 +81,9 @@ function awaitsOnlyWrite({ self, leader, stable, commitIndex, reads }: RaftConte
 }
 
 const isQuiet = (world: World<Raft>): boolean =>
-  upcoming(world).every((entry) => {
-    if (entry.type === 'boot' || entry.type === 'synced' || entry.type === 'event') return false;
-    return entry.type !== 'arrive' || entry.parcel.type !== 'message' || isHeartbeat(entry.parcel.message);
+  !hasUpcoming(world, (entry) => {
+    if (entry.type === 'boot' || entry.type === 'synced' || entry.type === 'event') return true;
+    return entry.type === 'arrive' && entry.parcel.type === 'message' && !isHeartbeat(entry.parcel.message);
   });
 
 /** Whether nobody can lead, and two elections have begun since the last act. `isTold` misses those of a server that was a candidate before. */

@@ -15,8 +15,9 @@ const vainWait = 12_800;
  * server that is up leads or follows in broadcast, or cannot find a leader.
  */
 export function isSettled({ head: { world } }: Trace<ZooKeeper>): boolean {
+  if (isAnythingUnderWay(world)) return false;
   const up = world.processes.filter((server): server is Running<ZooKeeper> => server.status === 'up');
-  return up.every((server) => isAtRest(world, server)) && !isAnythingUnderWay(world);
+  return up.every((server) => isAtRest(world, server));
 }
 
 function isAtRest(world: World<ZooKeeper>, server: Running<ZooKeeper>): boolean {
