@@ -7,6 +7,7 @@ import {
   lowerBound,
   push,
   set,
+  sharedLength,
   slice,
   take,
   toArray,
@@ -156,4 +157,15 @@ describe('a vector', () => {
       vector = next;
     }
   });
+});
+
+it('counts the elements that two vectors begin with, also beyond the leaves that they share', () => {
+  const numbers = Array.from({ length: 1100 }, (_, i) => i);
+  const long = vectorOf(numbers);
+  for (const length of [0, 1, 31, 32, 33, 1056, 1099]) {
+    expect(sharedLength(long, take(long, length))).toBe(length);
+    expect(sharedLength(set(long, length, -1), long)).toBe(length);
+    expect(sharedLength(long, push(vectorOf(numbers.slice(0, length)), -1))).toBe(length);
+  }
+  expect(sharedLength(long, long)).toBe(1100);
 });

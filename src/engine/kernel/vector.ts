@@ -113,6 +113,15 @@ export function toArray<T>(vector: Vector<T>, from = 0, to: number = vector.leng
   return elements;
 }
 
+/** How many elements at the beginning are the same (`===`) in both. It skips the leaves that they share. */
+export function sharedLength<T>(a: Vector<T>, b: Vector<T>): number {
+  const end = Math.min(a.length, b.length);
+  let index = 0;
+  while (index < end && leaf(a, index) === leaf(b, index)) index += width;
+  while (index < end && at(a, index) === at(b, index)) index++;
+  return Math.min(index, end);
+}
+
 /** Finds the first element with `isAfter` by binary search. It must be true for all later elements too. */
 export function lowerBound<T>(vector: Vector<T>, isAfter: (element: T) => boolean): number {
   let low = 0;

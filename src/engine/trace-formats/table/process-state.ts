@@ -106,7 +106,9 @@ function entryChanges(before: ProcessState, after: ProcessState): readonly Entry
   if (before.log === null || after.log === null || before.log === after.log) return [];
   const changes: EntryChange[] = [];
   const end = Math.max(lastSlot(before.log), lastSlot(after.log));
-  for (let slot = snapshotLength(after.log) + 1; slot <= end; slot++) {
+  const [start, startBefore] = [snapshotLength(after.log) + 1, snapshotLength(before.log) + 1];
+  for (let slot = start; slot <= end; slot++) {
+    if (before.log.entries[slot - startBefore] === after.log.entries[slot - start]) continue;
     const [removed, added] = [entryAt(before, slot), entryAt(after, slot)];
     if (removed?.label !== added?.label || removed?.command !== added?.command) changes.push({ slot, removed, added });
   }

@@ -2,7 +2,9 @@ import type { LogProgress } from '../../../../engine/contract/log-progress';
 import type { LogEntry, LogRow, Logs } from '../../../../engine/contract/story';
 import { unreachable } from '../../../../engine/kernel/assert';
 import type { ProcessId } from '../../../../engine/kernel/ids';
+import { sharedLength } from '../../../../engine/kernel/vector';
 import { nameIn, processOf, type World } from '../../../../engine/kernel/world';
+import { logEntries } from '../../../shared/log-entries';
 import { allOrOnly, cachedRow } from '../../../shared/story';
 import type { Command } from '../../model/commands';
 import { peerOf } from '../../model/lead';
@@ -55,10 +57,13 @@ function rowOf(server: Server, world: World<Raft>): LogRow {
     // A server that compacts its own log has these entries on disk before it has the snapshot there.
     const where = saved.base.index >= length || agreeAt(saved, log, length) ? 'disk' : 'memory';
     const end = Math.max(lastIndex(log), lastIndex(saved));
+    const onDisk = saved.base.index === length ? sharedLength(log.entries, saved.entries) : 0;
+    const settled = Math.max(0, Math.min(onDisk, known - length));
+    const drawn = { setup: world.setup, key: String(server.id), log: log.entries, settled, length: end - length };
     return {
       id: server.id,
       snapshot: length === 0 ? null : { length, label: String(term), era: term, where, committed: true },
-      entries: Array.from({ length: end - length }, (_, i) => entryIn(length + i + 1)),
+      entries: logEntries(drawn, (i) => entryIn(length + i + 1)),
     };
   });
 }

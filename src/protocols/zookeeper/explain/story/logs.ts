@@ -1,8 +1,9 @@
 import type { LogEntry, LogRow, Logs } from '../../../../engine/contract/story';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import type { Sentence } from '../../../../engine/kernel/sentence';
-import { at, toArray } from '../../../../engine/kernel/vector';
+import { at, sharedLength } from '../../../../engine/kernel/vector';
 import type { World } from '../../../../engine/kernel/world';
+import { logEntries } from '../../../shared/log-entries';
 import { allOrOnly, cachedRow } from '../../../shared/story';
 import type { TxnBody } from '../../model/data/data-tree';
 import { savedPart } from '../../model/data/log-files';
@@ -39,20 +40,28 @@ function rowOf(server: Server, world: World<ZooKeeper>, nameOf?: Naming): LogRow
   let known = length;
   while (known > 0 && !isKnownTo(server, known - 1, txnAt(known - 1).zxid, world)) known--;
   return cachedRow(stable, [server.id, saved, known, length, received.at(-1), nameOf === undefined], () => {
-    // After a truncation, the disk has the end of the log until it has written the change.
-    const txns = [...toArray(history), ...received, ...toArray(saved.history, length)];
-    const entries = txns.map(
-      ({ zxid, body }, slot): LogEntry => ({
+    const drawn = {
+      setup: world.setup,
+      key: `${server.id} ${nameOf === undefined}`,
+      log: history,
+      settled: Math.min(known, sharedLength(history, saved.history)),
+      // After a truncation, the disk has the end of the log until it has written the change.
+      length: Math.max(length, saved.history.length),
+    };
+    const entries = logEntries(drawn, (slot): LogEntry => {
+      const txn = slot < length ? txnAt(slot) : (at(saved.history, slot) as Transaction);
+      const { zxid, body } = txn;
+      return {
         command: commandOf(body),
         label: shortZxid(zxid),
         era: epochOf(zxid),
         where: slot >= length ? 'missing' : slot < history.length && hasWrite(saved.history, zxid) ? 'disk' : 'memory',
         committed: slot < known,
         ...('path' in body && { writes: body.path }),
-        ...(nameOf && { called: nameOf(txns[slot] as Transaction) }),
-        ...(isTyped(txns[slot] as Transaction) && { called: noWords }),
-      }),
-    );
+        ...(nameOf && { called: nameOf(txn) }),
+        ...(isTyped(txn) && { called: noWords }),
+      };
+    });
     // A snapshot hides only the transactions that no log file has.
     const covered = Math.min(snapshot.length, files[0]?.from ?? length);
     const last = entries[covered - 1];
