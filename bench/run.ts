@@ -40,6 +40,7 @@ import { traceFigures } from './groups/trace';
 import { treeFigures } from './groups/tree';
 import { waitFigures } from './groups/waits';
 import { inChild } from './in-child';
+import { commonRevision } from './link';
 import { type GroupName, type Options, readOptions, usage } from './options';
 import { number, table } from './table';
 
@@ -85,6 +86,7 @@ async function run({ groups: wanted, isQuick, json, against }: Options): Promise
     const bench: Bench = {
       ...{ root: projectRoot, isQuick, folder },
       against: against && resolve(against),
+      revision: await commonRevision(against),
       page: () => (dist ??= buildPage(projectRoot, join(folder, 'dist'))),
       measure: (task, input) => inChild(program, task, input),
       say: (text) => process.stderr.write(`${text} ...\n`),

@@ -2,13 +2,13 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { stepIndex } from '../src/engine/kernel/ids';
 import type { Registry } from '../src/engine/runs/registry';
-import { linkOf } from '../src/engine/sharing/link';
 import { savedRunOf } from '../src/engine/sharing/save-run';
 import type { SavedRun } from '../src/engine/sharing/saved-run';
 import type { PlayerStore } from '../src/state/player/contract';
 import { createPlayer } from '../src/state/player/create-player';
 import { entry, stillClock } from '../src/state/player/player-fixture';
 import { sourceOf } from '../src/state/player/source-fixture';
+import { linkIn } from './link';
 
 const scenario = 'main-job';
 
@@ -30,7 +30,7 @@ export interface Shared {
 }
 
 /** A run like that of a teacher: many acts, some of them in the past. */
-export async function lessonOf(root: string, acts: number): Promise<Shared> {
+export async function lessonOf(root: string, acts: number, revision: number): Promise<Shared> {
   const registry = registryOf(root);
   const player = createPlayer(registry, stillClock(), { scenario });
   player.getState().toEnd();
@@ -41,7 +41,7 @@ export async function lessonOf(root: string, acts: number): Promise<Shared> {
     for (const line of linesOf(n)) if (!isDone()) command(line);
   }
   player.getState().stepBack();
-  return shared(savedOf(player, registry));
+  return shared(savedOf(player, registry), revision);
 }
 
 const linesOf = (n: number): readonly string[] => [
@@ -54,9 +54,8 @@ const savedOf = (player: PlayerStore, registry: Registry): SavedRun => savedRunO
 
 const actsIn = ({ branches }: SavedRun): number => branches.reduce((sum, { acts }) => sum + acts.length, 0);
 
-async function shared(saved: SavedRun): Promise<Shared> {
-  const made = await linkOf(saved, '');
-  if (!made.ok) throw new Error(`a link to what was made: ${made.problem.id}`);
+async function shared(saved: SavedRun, revision: number): Promise<Shared> {
+  const fragment = await linkIn(revision, saved);
   const steps = saved.branches.reduce((sum, branch) => sum + branch.steps - branch.fork, 0);
-  return { fragment: made.link, acts: actsIn(saved), branches: saved.branches.length, steps, step: saved.step };
+  return { fragment, acts: actsIn(saved), branches: saved.branches.length, steps, step: saved.step };
 }

@@ -1,10 +1,10 @@
 import { entries } from '../../src/cli/entries';
 import type { ProtocolEntry } from '../../src/engine/contract/entry';
-import { linkOf } from '../../src/engine/sharing/link';
 import { savedRunOf } from '../../src/engine/sharing/save-run';
 import { type ButtonId, pressButton } from '../../src/state/player/acts/buttons';
 import { liveCluster } from '../../src/state/player/live/live-fixture';
 import { atMost, detail, type Figure } from '../figures';
+import { linkIn } from '../link';
 import { withBothVersions } from '../page/both-versions';
 import { delayOfKey } from '../page/key-delay';
 import { atRest } from '../page/rest';
@@ -40,7 +40,7 @@ async function figuresOf(bench: Bench, own: Pages, other?: Pages): Promise<reado
     for (const cluster of clusters) {
       const group = `from the act to the picture, ${entry.protocol.id}, ${cluster.servers} servers after ${cluster.acts} acts`;
       bench.say(group);
-      const link = await linkTo(entry, cluster);
+      const link = await linkTo(bench, entry, cluster);
       const [ours, theirs]: [Delays[], Delays[]] = [[], []];
       for (let visit = 0; visit < (bench.isQuick ? 1 : 5); visit++) {
         ours.push(await killTwice(own, link));
@@ -59,7 +59,11 @@ async function figuresOf(bench: Bench, own: Pages, other?: Pages): Promise<reado
   return figures;
 }
 
-export async function linkTo(entry: ProtocolEntry, { servers, acts }: Omit<Cluster, 'goalMs'>): Promise<string> {
+export function linkTo(
+  { revision }: Bench,
+  entry: ProtocolEntry,
+  { servers, acts }: Omit<Cluster, 'goalMs'>,
+): Promise<string> {
   const { get, leave } = liveCluster(
     `---\nprotocol: ${entry.protocol.id}\nservers: ${servers}\n---\nrun settled`,
     entry,
@@ -69,9 +73,7 @@ export async function linkTo(entry: ProtocolEntry, { servers, acts }: Omit<Clust
     get().toEnd();
   }
   leave();
-  const made = await linkOf(savedRunOf(get(), { entries: [entry], scenarios: [] }), '');
-  if (!made.ok) throw new Error(`the run has a link: ${made.problem.id}`);
-  return made.link;
+  return linkIn(revision, savedRunOf(get(), { entries: [entry], scenarios: [] }));
 }
 
 export async function killTwice(pages: Pages, link: string): Promise<Delays> {

@@ -6,6 +6,8 @@ export interface Bench {
   readonly folder: string;
   /** A built checkout of another version. */
   readonly against?: string;
+  /** The revision of the engine for links, which the other version must open too. */
+  readonly revision: number;
   /** Builds the page when a group first needs it, and returns its folder. */
   page(): Promise<string>;
   /** Makes one measurement in a new process. */

@@ -16,7 +16,7 @@ const opens = 30;
 /** Measures how long a link takes to open. */
 export async function openFigures(bench: Bench): Promise<readonly Figure[]> {
   bench.say(`a link with ${acts} acts`);
-  const lesson = await lessonOf(bench.root, acts);
+  const lesson = await lessonOf(bench.root, acts, bench.revision);
   const count = bench.isQuick ? 1 : visits;
   const page = await withBrowser(bench.root, await bench.page(), async (pages) => ({
     linked: await visited(pages, count, lesson),

@@ -17,7 +17,7 @@ export async function pointFigures(bench: Bench): Promise<readonly Figure[]> {
     for (const entry of entries.filter(({ protocol }) => ['zookeeper', 'raft'].includes(protocol.id))) {
       const group = `crash points against the first kill, ${entry.protocol.id}, 5 servers`;
       bench.say(group);
-      const link = await linkTo(entry, { servers: 5, acts: 0 });
+      const link = await linkTo(bench, entry, { servers: 5, acts: 0 });
       const [kills, visits]: [number[], Delays[]] = [[], []];
       for (let visit = 0; visit < (bench.isQuick ? 1 : 5); visit++) {
         kills.push((await killTwice(pages, link)).first);

@@ -1,8 +1,8 @@
-import { linkOf } from '../../src/engine/sharing/link';
 import { savedRunOf } from '../../src/engine/sharing/save-run';
 import { pressButton } from '../../src/state/player/acts/buttons';
 import { clusterOf } from '../../test/play/cluster';
 import { atMost, detail, type Figure } from '../figures';
+import { linkIn } from '../link';
 import { withBothVersions } from '../page/both-versions';
 import { closePage, type Pages } from '../page/served';
 import { median } from '../statistics';
@@ -34,7 +34,7 @@ export const previewFigures = (bench: Bench): Promise<readonly Figure[]> =>
     for (const run of runs) {
       const group = `the preview of Export, ${run.name}`;
       bench.say(group);
-      const link = await linkTo(run);
+      const link = await linkTo(bench, run);
       const [ours, theirs]: [number[][], number[][]] = [[], []];
       for (let visit = 0; visit < (bench.isQuick ? 1 : 5); visit++) {
         ours.push(await previewTimes(own, link));
@@ -60,13 +60,11 @@ export const previewFigures = (bench: Bench): Promise<readonly Figure[]> =>
     return figures;
   });
 
-async function linkTo(run: (typeof runs)[number]): Promise<string> {
+function linkTo({ revision }: Bench, run: (typeof runs)[number]): Promise<string> {
   const { getState } = clusterOf(run.setup, 'commands' in run ? run.commands : '');
   for (const button of run.presses) pressButton(getState(), button);
   getState().toEnd();
-  const made = await linkOf(savedRunOf(getState(), { entries: [getState().entry], scenarios: [] }), '');
-  if (!made.ok) throw new Error(`the run has a link: ${made.problem.id}`);
-  return made.link;
+  return linkIn(revision, savedRunOf(getState(), { entries: [getState().entry], scenarios: [] }));
 }
 
 async function previewTimes(pages: Pages, link: string): Promise<number[]> {

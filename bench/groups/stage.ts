@@ -25,7 +25,7 @@ export const stageFigures = (bench: Bench): Promise<readonly Figure[]> =>
 
 async function figuresOf(bench: Bench, own: Pages, other?: Pages): Promise<readonly Figure[]> {
   const figures: Figure[] = [];
-  for (const scene of [...(await scenesOf(5)), ...(await scenesOf(9))]) {
+  for (const scene of [...(await scenesOf(bench, 5)), ...(await scenesOf(bench, 9))]) {
     const group = `stage: ${scene.name}`;
     bench.say(group);
     const [ours, theirs]: [FrameTimes[], FrameTimes[]] = [[], []];
@@ -54,10 +54,10 @@ async function figuresOf(bench: Bench, own: Pages, other?: Pages): Promise<reado
 const rateOf = (visits: readonly FrameTimes[]): number => median(visits.map(({ framesPerSecond }) => framesPerSecond));
 const mainMsOf = (visits: readonly FrameTimes[]): number => median(visits.map(({ mainMs }) => mainMs));
 
-async function scenesOf(servers: number): Promise<readonly Scene[]> {
+async function scenesOf(bench: Bench, servers: number): Promise<readonly Scene[]> {
   const scenes: Scene[] = [];
   for (const entry of entries.filter(({ protocol }) => ['zookeeper', 'raft'].includes(protocol.id))) {
-    const link = await linkTo(entry, { servers, acts: 0 });
+    const link = await linkTo(bench, entry, { servers, acts: 0 });
     const cluster = `${entry.protocol.id}, ${servers} servers`;
     scenes.push(
       { name: `${cluster}, an election`, link, button: 'act-kill', seconds: 5 },

@@ -8,20 +8,26 @@ import { median } from '../statistics';
 import type { Bench } from './context';
 
 const group = 'what users wait for, in Node';
-/** The most that each may take, as a multiple of its time in version 0.6.0, which called XState for every event. */
+/** The most that each may take, as a multiple of its time in version 1.0.0. */
 const goals: Readonly<Record<WaitName, number>> = {
   'kill, ZooKeeper, 5 servers': 1,
-  'kill, ZooKeeper, 25 servers': 1,
+  'kill, ZooKeeper, 25 servers': 0.5,
   'kill, Raft, 5 servers': 1,
-  'kill, Raft, 25 servers': 1,
-  'later kill, ZooKeeper, 5 servers': 0.7,
-  'later kill, ZooKeeper, 25 servers': 0.7,
-  'later kill, Raft, 5 servers': 0.7,
-  'later kill, Raft, 25 servers': 0.7,
-  'a minute of Raft, 5 servers': 0.37,
+  'kill, Raft, 25 servers': 0.5,
+  'later kill, ZooKeeper, 5 servers': 1,
+  'later kill, ZooKeeper, 25 servers': 1,
+  'later kill, Raft, 5 servers': 1,
+  'later kill, Raft, 25 servers': 1,
+  'a minute of Raft, 5 servers': 1 / 1.7,
+  'a minute of Raft, 9 servers': 1 / 1.7,
   'all shipped runs': 1,
   checker: 1,
-  grading: 0.6,
+  'grading 300 students': 0.5,
+  'chart, raft-timeouts': 0.5,
+  'chart, outage': 0.5,
+  'chart, distance': 0.5,
+  'chart, moment': 0.5,
+  'chart, random-faults': 0.5,
   'jump, p99': 1,
 };
 const runs = 3;
