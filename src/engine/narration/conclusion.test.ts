@@ -182,7 +182,7 @@ rule('outside the assumptions, it gives only a proved reason and makes no predic
   [
     raft,
     'S1 set x 1; rest; crash all; start S1 with voters S1',
-    /^S1 goes on without the others, at a risk\. \| It could have lacked/,
+    /^S1 goes on without the others\. \| It has all confirmed writes/,
   ],
 ]);
 

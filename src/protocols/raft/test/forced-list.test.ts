@@ -86,7 +86,7 @@ describe('the story of a forced list', () => {
   });
 
   it('ends with the risk if it lacks none, and offers the return of the others', () => {
-    expect(told(alone).at(-1)).toMatch(/at a risk.*no operator could know/);
+    expect(told(alone).at(-1)).toMatch(/without the others.*Forcing a list does not check that/);
     const { next } = story.claims(played(alone)).at(-1);
     expect(told(`${alone}${next.commands.join('\n')}\nrun 1s`).at(-1)).toMatch(
       /^Two clusters accept writes.*majority of its own list/,
@@ -134,6 +134,11 @@ describe('the story of a forced list', () => {
       'S2 follows S1, despite its forced list. | In etcd, the old members would exit instead, and S2 would be the whole cluster.',
     ]);
   });
+
+  it('does not make each server of a longer list a cluster of its own', () =>
+    expect(told(`${led('servers: 5')}restart S2 S3 with voters S2 S3\nrun 1s`).join()).toMatch(
+      /follows S1.*etcd can force only a list of one/,
+    ));
 
   it('does not speak of etcd if it follows a leader of its list', () =>
     expect(told(`${led()}crash S2\nrun 1s\nstart S2 with voters S1 S2\nrun 1s`).join()).not.toContain('etcd'));

@@ -17,13 +17,16 @@ export function configOf(world: World<ZooKeeper>, id: ProcessId): ZooKeeperConfi
 /** The configuration that decides now: that of servers that are enough to elect a leader, or else that of the leader or a running voter. */
 export function configIn(world: World<ZooKeeper>): ZooKeeperConfig {
   if (!hasOwnLists(world)) return world.setup.config;
-  const unled = world.processes.filter((server) => server.status === 'up' && placeOf(server)?.phase !== 'broadcast');
-  const ids = unled.map(({ id }) => id);
+  const up = world.processes.filter(({ status }) => status === 'up');
+  const unled = up.filter((server) => placeOf(server)?.phase !== 'broadcast');
+  const [ids, upIds] = [unled.map(({ id }) => id), up.map(({ id }) => id)];
   const elected = unled.find((server) => placeOf(server)?.state === 'LEADING');
   const counter =
     elected?.id ??
     ids.find((id) => isQuorum(configOf(world, id), ids)) ??
     leaderOf(world) ??
+    // Followers that have not yet missed their leader will vote too.
+    upIds.find((id) => isQuorum(configOf(world, id), upIds)) ??
     ids.find((id) => configOf(world, id).voters.includes(id)) ??
     startedIn(world)[0];
   return counter === undefined ? world.setup.config : configOf(world, counter);

@@ -136,7 +136,8 @@ export function outsideLeaderClaim(event: Event): Claim | null {
   // A leader that steps down has its own sentence.
   if (before?.leader === leader || before?.role.type === 'leader') return null;
   const values = { name: nameIn(world, actor), leader: nameIn(world, leader) };
-  const because = unusual(fact('because.followsOutsider', values));
+  const count = processOf(world, actor)?.disk.voters?.length ?? 1;
+  const because = unusual(fact('because.followsOutsider', { ...values, count }));
   return claimOf('followsOutsider', actor, values, { because, about: about(actor, leader), isKey: true });
 }
 

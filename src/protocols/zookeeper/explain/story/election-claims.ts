@@ -3,13 +3,12 @@ import { lifeOf, type Past } from '../../../../engine/contract/story';
 import { wordTerm } from '../../../../engine/contract/word-term';
 import { unordered } from '../../../../engine/kernel/agenda';
 import type { ProcessId } from '../../../../engine/kernel/ids';
-import { oncePer } from '../../../../engine/kernel/once-per';
 import type { Sentence } from '../../../../engine/kernel/sentence';
 import { toArray } from '../../../../engine/kernel/vector';
 import { isRunning, nameIn, processOf, type World } from '../../../../engine/kernel/world';
+import { statedAs } from '../../../shared/proved';
 import { about, claim, ifDies, news } from '../../../shared/story';
 import { lastZxidOf } from '../../model/data/database';
-import { hasQuorumOfVotes } from '../../model/election/election';
 import { isBetter } from '../../model/election/vote';
 import type { Vote } from '../../model/messages';
 import { isQuorum, quorumSize, weightOf } from '../../model/quorum-verifier';
@@ -18,6 +17,7 @@ import { shortZxid, startsEpoch } from '../../model/zxid';
 import { contextOf, deadLeaderOf, isLeaving, leaderKnownTo, logOf, placeOf, type Server, voteOf } from '../ensemble';
 import { configIn, configOf } from '../voter-lists';
 import { reportsWholeLog, restingOn, wholeLog } from './basis';
+import { hasEnoughVotes } from './idle-votes';
 import type { Claim } from './kinds';
 import { whyMajority, withoutObservers } from './majority';
 import { type Overtaken, overtakenBy } from './overtaken';
@@ -71,12 +71,11 @@ function unledClaim(world: World<ZooKeeper>, { config, candidate }: Overview): C
   const values = { leader: nameIn(world, winner.id) };
   const because = hasCounted(world, winner.id)
     ? fact('because.counted', values)
-    : (whyUncounted(world, [winner.id]) ?? fact('because.unled', values));
-  return claimOf('unled', winner.id, values, { because, about: about(winner.id, ...followers) });
+    : (whyUncounted(world, [winner.id]) ?? say('because.unled', values));
+  const told = claimOf('unled', winner.id, values, { because, about: about(winner.id, ...followers) });
+  // With a list of its own, the winner may never count these votes.
+  return statedAs('zookeeper.story.claim.onlyChosen', told);
 }
-
-/** A step changes one server, so the votes that the others have received need no new count. */
-const hasEnoughVotes = oncePer(hasQuorumOfVotes);
 
 /** None of these servers is in its final wait. Says why, if enough votes have reached one of them all the same. */
 function whyUncounted(world: World<ZooKeeper>, ids: readonly ProcessId[]): Sentence | null {

@@ -114,7 +114,7 @@ function whyStartsOutside(world: World<ZooKeeper>, id: ProcessId): Sentence | nu
   const { leader, candidate } = overviewOf(world);
   return leader === null || candidate !== null || reachesQuorum(world, id, reachedBy(world, leader.id, id))
     ? null
-    : joinFact('unconfirmed', { name: nameIn(world, id), leader: nameIn(world, leader.id) });
+    : join('unconfirmed', { name: nameIn(world, id), leader: nameIn(world, leader.id) });
 }
 
 /** A server reaches the leader and enough others, but too few of them have confirmed that leader. */
@@ -128,6 +128,6 @@ function unanswered(world: World<ZooKeeper>, id: ProcessId): Claim | null {
   if (!canCommit(world) || whyExcluded(world, id) !== null || !(isFew || isSlow)) return null;
   const values = { name: nameIn(world, id), leader: nameIn(world, leader.id) };
   return claimOf('join.asks', id, values, {
-    ...{ because: joinFact(isFew ? 'unconfirmed' : 'slow', values), about: about(id, leader.id) },
+    ...{ because: isFew ? join('unconfirmed', values) : joinFact('slow', values), about: about(id, leader.id) },
   });
 }
