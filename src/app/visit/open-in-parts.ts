@@ -3,7 +3,7 @@ import type { Sentence } from '../../engine/kernel/sentence';
 import type { Carrier } from '../../engine/lessons/carrier';
 import type { AnyTrace } from '../../engine/runs/any-trace';
 import { type MeasuredWork, scaled } from '../../engine/runs/work';
-import { stepsInPart, tellInParts } from '../../engine/story/telling';
+import { tellInParts } from '../../engine/story/telling';
 import type { PageStore } from '../../state/page/contract';
 import { progressDialog } from '../../ui/controls/progress-dialog';
 import { withProgress } from '../../ui/hooks/with-progress';
@@ -47,14 +47,6 @@ export async function openInParts<T>(page: PageStore, opening: Opening<T>): Prom
 function* replayAndTell<T>({ replay, runIn }: Opening<T>): MeasuredWork<Ending<T>> {
   const value = yield* scaled(replay(), 0, 0.5);
   const run = runIn(value);
-  if (run !== null) yield* scaled(tellMeasured(run), 0.5, 1);
+  if (run !== null) yield* scaled(tellInParts(run.trace, run.entry.story), 0.5, 1);
   return { ok: true, value };
-}
-
-function* tellMeasured({ trace, entry }: ShownRun): MeasuredWork<void> {
-  let told = 0;
-  for (const _ of tellInParts(trace, entry.story)) {
-    told += stepsInPart;
-    yield told / trace.steps.length;
-  }
 }

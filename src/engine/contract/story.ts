@@ -1,7 +1,7 @@
 import type { Instant, ProcessId, StepIndex } from '../kernel/ids';
 import type { Facts, ProtocolTypes } from '../kernel/protocol';
 import type { Sentence } from '../kernel/sentence';
-import type { Trace } from '../kernel/trace';
+import type { Step, Trace } from '../kernel/trace';
 import type { Process, Running, Setup, World } from '../kernel/world';
 import type { Buttons } from './buttons';
 import type { Cause } from './cause';
@@ -19,7 +19,7 @@ import type { Results } from './result';
 import type { Ring } from './ring';
 import type { Timeouts } from './timeouts';
 import type { TokenForm } from './token-form';
-import type { VerbForm } from './verb-form';
+import type { OwnVerb } from './verb-form';
 
 /**
  * How a protocol tells its runs, as plain data. The page draws it and knows no protocol. Everything here must be true at
@@ -28,6 +28,8 @@ import type { VerbForm } from './verb-form';
 export interface Story<P extends ProtocolTypes> extends Results<P> {
   /** Everything that is true now and worth saying. */
   claims(past: Past<P>): readonly Claim[];
+  /** Whether a step with a visible message leaves all claims, places, tallies and tokens as they were. They are then not computed again. */
+  isIdle?(step: Step<P>, before: World<P>, after: World<P>): boolean;
   /** Which claims show while a run with this setup plays, and in which words. Without it, all do. */
   keySentences?(setup: Setup<P>): KeySentences;
   /** Null unless the claim tells a step between the loss of a leader and the next one. A crash point can shorten those. */
@@ -88,19 +90,6 @@ export interface Story<P extends ProtocolTypes> extends Results<P> {
 export interface PeriodName extends Sentence {
   /** It can stay true during other periods, so the time line must not say how long it lasts. */
   readonly isUntimed?: true;
-}
-
-export interface OwnVerb {
-  readonly says: Sentence;
-  /** What "Undo" calls it. */
-  readonly did: Sentence;
-  readonly command: string;
-  /** What the page asks first. Then the answers give the commands. */
-  readonly form?: VerbForm;
-  /** The process that the command takes out of the cluster. The click also stops it. */
-  readonly removes?: ProcessId;
-  /** The timer of its process that the command fires. */
-  readonly fires?: string;
 }
 
 /** A run that ends at the playhead. */

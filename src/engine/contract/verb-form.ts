@@ -1,4 +1,18 @@
+import type { ProcessId } from '../kernel/ids';
 import type { Sentence } from '../kernel/sentence';
+
+export interface OwnVerb {
+  readonly says: Sentence;
+  /** What "Undo" calls it. */
+  readonly did: Sentence;
+  readonly command: string;
+  /** What the page asks first. Then the answers give the commands. */
+  readonly form?: VerbForm;
+  /** The process that the command takes out of the cluster. The click also stops it. */
+  readonly removes?: ProcessId;
+  /** The timer of its process that the command fires. */
+  readonly fires?: string;
+}
 
 export interface VerbForm {
   readonly fields: readonly VerbField[];

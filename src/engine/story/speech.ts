@@ -38,6 +38,13 @@ export function speak(
   return { since, told: [...told, best.key], said: isSame ? said : best.claim };
 }
 
+/** Whether the same claims are true in both, and the same have been said. */
+export const isSameSpeech = (a: Speech, b: Speech): boolean =>
+  a.said === b.said &&
+  a.told.length === b.told.length &&
+  a.since.size === b.since.size &&
+  [...a.since.keys()].every((key) => b.since.has(key));
+
 /** A claim with its words, and the step since which it is true. */
 interface Keyed {
   readonly claim: Claim;

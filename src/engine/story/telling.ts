@@ -6,7 +6,7 @@ import { arrivesDelayed } from '../kernel/arrives-delayed';
 import type { Instant, MessageId, ProcessId, StepIndex } from '../kernel/ids';
 import { oncePer } from '../kernel/once-per';
 import type { Facts, ProtocolTypes } from '../kernel/protocol';
-import { actorOf, repeatStep, rewind, worldAt } from '../kernel/run';
+import { actorOf, rewind, worldAfter, worldAt } from '../kernel/run';
 import type { Sentence } from '../kernel/sentence';
 import type { Step, Trace } from '../kernel/trace';
 import { at, emptyVector, last, lowerBound, push, set, slice, take, type Vector } from '../kernel/vector';
@@ -15,7 +15,7 @@ import { cachedStep } from '../kernel/world-cache';
 import { choiceClaim } from './choice-claim';
 import { withDownAtStart } from './down-at-start';
 import { latestTimeout } from './failed-rounds';
-import { type Speech, silence, speak } from './speech';
+import { isSameSpeech, type Speech, silence, speak } from './speech';
 import { type Fold, withTimeoutCause } from './timeout-claims';
 import { tellWaiting, type WaitStatus } from './waiting';
 import { writableTimes } from './writable-times';
@@ -101,6 +101,8 @@ interface Draft<P extends ProtocolTypes> {
   speech: Speech;
   wait: WaitStatus;
   fold: Fold;
+  /** The world after an idle step that has left the claims as they were. It stands for those after the next idle steps. */
+  steady: World<P> | null;
   tallies: string;
   places: readonly (Place | undefined)[];
 }
@@ -113,36 +115,43 @@ const drafts = new WeakMap<Step<ProtocolTypes>, Draft<ProtocolTypes>>();
 
 /** Tells a run from its beginning to its last known step. */
 export function tell<P extends ProtocolTypes>(trace: Trace<P>, story: Story<P>): Telling {
-  return tellUpTo(trace, story, trace.steps.length - 1);
+  return tellOn(trace, story, trace.steps.length - 1, Number.POSITIVE_INFINITY).telling;
 }
 
-function tellUpTo<P extends ProtocolTypes>(trace: Trace<P>, story: Story<P>, end: number): Telling {
-  let stored = storedDraft(trace, end) ?? firstDraft(trace, story);
+/** Goes on from the last stored draft up to the step `from`, until the run is told or the effort is spent. */
+function tellOn<P extends ProtocolTypes>(trace: Trace<P>, story: Story<P>, from: number, effort: number): Draft<P> {
+  let stored = storedDraft(trace, from) ?? firstDraft(trace, story);
   const draft = copyOf(stored);
-  for (const step of slice(trace.steps, draft.index + 1, end + 1)) {
-    // Not `worldAfter`: in a long story, its first worlds would push the last ones out of the cache before their turn.
-    const world = cachedStep(trace.setup, step)?.after ?? repeatStep(trace, draft.world, step);
+  let left = effort;
+  for (const step of slice(trace.steps, draft.index + 1)) {
+    const { places } = draft;
+    // An equal world is enough here, so a cached one also serves after a replayed one.
+    const world = cachedStep(trace.setup, step)?.after ?? worldAfter(trace, draft.world, step);
     addStep(draft, trace, step, world, story);
-    if (step.index !== end && (step.index + 1) % storedEvery !== 0) continue;
+    // Each moment makes a new list of places.
+    left -= draft.places === places ? 1 : stepsPerMoment;
+    if (left > 0 && step.index < trace.steps.length - 1 && (step.index + 1) % storedEvery !== 0) continue;
     stored = copyOf(draft);
     drafts.set(step as never, stored as never);
+    if (left <= 0) break;
   }
-  return stored.telling;
+  return stored;
 }
 
-export const stepsInPart = 24;
+/** A step that adds a moment takes about as long as this many others. */
+const stepsPerMoment = 8;
+const effortOfPart = 24 * stepsPerMoment;
 
-/** Tells a run in parts, so that the page can respond in between. Each part starts where the last one ended. */
-export function* tellInParts<P extends ProtocolTypes>(trace: Trace<P>, story: Story<P>): Generator<void, Telling> {
-  for (let end = (storedDraft(trace)?.index ?? 0) + stepsInPart; end < trace.steps.length; end += stepsInPart) {
-    tellUpTo(trace, story, end);
-    yield;
-  }
-  return tell(trace, story);
+/** Tells a run in parts, so that the page can respond in between. It yields the share of the steps that are told. */
+export function* tellInParts<P extends ProtocolTypes>(trace: Trace<P>, story: Story<P>): Generator<number, Telling> {
+  const end = trace.steps.length - 1;
+  let draft = tellOn(trace, story, end, effortOfPart);
+  for (; draft.index < end; draft = tellOn(trace, story, draft.index, effortOfPart)) yield draft.index / end;
+  return draft.telling;
 }
 
-function storedDraft<P extends ProtocolTypes>(trace: Trace<P>, end = trace.steps.length - 1): Draft<P> | null {
-  for (let index = end; index >= 0; index--) {
+function storedDraft<P extends ProtocolTypes>(trace: Trace<P>, from: number): Draft<P> | null {
+  for (let index = from; index >= 0; index--) {
     const step = at(trace.steps, index);
     const draft = step && (drafts.get(step as never) as Draft<P> | undefined);
     if (draft !== undefined) return draft;
@@ -168,6 +177,7 @@ function firstDraft<P extends ProtocolTypes>(trace: Trace<P>, story: Story<P>): 
     speech: silence,
     wait: 'none',
     fold: null,
+    steady: null,
     tallies: '',
     places: [],
   };
@@ -189,8 +199,12 @@ function addStep<P extends ProtocolTypes>(
   const isAfterAct = at(trace.steps, step.index - 1)?.occurrence.type === 'act';
   // So can the arrival of a heartbeat that an act has delayed.
   const followsAct = isAfterAct || arrivesDelayed(trace, step);
-  const isQuiet = !followsAct && !isEventful(step, draft.world, story) && !findsLeader(draft, step, world, story);
-  const flown = flightOf(step, draft.world, story);
+  const isIdle = !followsAct && story.isIdle?.(step, draft.world, world) === true;
+  // The first idle steps are still told, because a result can wait for the step after its event.
+  const steady = isIdle ? draft.steady : null;
+  const seen = steady ?? draft.world;
+  const isQuiet = !followsAct && !isEventful(step, seen, story) && !findsLeader(draft, step, world, story);
+  const flown = flightOf(step, seen, story);
   const isPulse = flown?.tokens.length === 0 && followsTimer(trace, step, 2);
   const before = draft.world;
   draft.index = step.index;
@@ -201,7 +215,9 @@ function addStep<P extends ProtocolTypes>(
   if (isQuiet) return addWaiting(draft, past, story);
   // The wait has replaced the last sentence, so an act with the same words is news again.
   if (draft.wait === 'told' && step.occurrence.type === 'act') draft.speech = { ...draft.speech, said: null };
-  addMoment(draft, past, story, before);
+  const { speech } = draft;
+  if (steady === null) addMoment(draft, past, story, before);
+  draft.steady = steady ?? (isIdle && isSameSpeech(speech, draft.speech) ? world : null);
   addWaiting(draft, past, story);
   const changed = draft.tallies !== tallies || telling.lanes !== lanes;
   // A protocol can close a connection that it does not need. Before any act, a cross for its messages would look like a fault.

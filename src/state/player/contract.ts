@@ -105,7 +105,7 @@ export interface PartlyTold {
   /** The part that the page tells for now. */
   readonly beginning: AnyTrace;
   /** Null if the story is short enough for one frame. */
-  readonly work: Iterator<void> | null;
+  readonly work: Iterator<unknown> | null;
   /** The frames that have begun since the act. The first one only paints it. */
   readonly frames: number;
 }

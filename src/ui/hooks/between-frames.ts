@@ -4,7 +4,7 @@ import { frameLoopOf } from './frame-loop';
 const partMs = 3;
 
 /** Does work for which nobody waits: one short part after each frame, so that what moves stays smooth. Call the result to stop it. */
-export function betweenFrames(work: Iterator<void>): () => void {
+export function betweenFrames(work: Iterator<unknown>): () => void {
   let isStopped = false;
   // A timer that a frame starts fires after that frame is painted.
   const wait = (): void => void frameLoopOf(globalThis).request(() => setTimeout(doPart));

@@ -17,7 +17,7 @@ export async function inParts<T>(work: Iterator<unknown, T>, signal?: AbortSigna
 }
 
 /** Starts such work for an effect, after a pause. Call the result to stop it. */
-export function startInParts(work: Iterator<void>, pauseMs = 0): () => void {
+export function startInParts(work: Iterator<unknown>, pauseMs = 0): () => void {
   const stop = new AbortController();
   const timer = setTimeout(() => {
     inParts(work, stop.signal).catch((error: unknown) => stop.signal.aborted || reportError(error));

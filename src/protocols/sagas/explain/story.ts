@@ -1,6 +1,7 @@
 import { hasBrokenAssumption } from '../../../engine/contract/broken-assumptions';
 import { isHoldBack } from '../../../engine/contract/crash-point';
-import type { Claim, OwnVerb, Past, Story, StorySentence } from '../../../engine/contract/story';
+import type { Claim, Past, Story, StorySentence } from '../../../engine/contract/story';
+import type { OwnVerb } from '../../../engine/contract/verb-form';
 import type { Act } from '../../../engine/kernel/act';
 import { type ProcessId, processId, type StepIndex } from '../../../engine/kernel/ids';
 import type { Violation } from '../../../engine/kernel/protocol';

@@ -1,5 +1,5 @@
-import type { OwnVerb, Story } from '../../../engine/contract/story';
-import type { VerbField } from '../../../engine/contract/verb-form';
+import type { Story } from '../../../engine/contract/story';
+import type { OwnVerb, VerbField } from '../../../engine/contract/verb-form';
 import type { ProcessId } from '../../../engine/kernel/ids';
 import type { ProtocolTypes } from '../../../engine/kernel/protocol';
 import { nameIn } from '../../../engine/kernel/world';

@@ -1,5 +1,5 @@
 import type { JSX } from 'react';
-import type { OwnVerb } from '../../../engine/contract/story';
+import type { OwnVerb } from '../../../engine/contract/verb-form';
 import { useWords } from '../../../engine/i18n/use-words';
 import { addServer, newServerIn, removeServer } from '../../../state/page/change-members';
 import { usePlayerStore } from '../../../state/player/use-player';

@@ -29,7 +29,7 @@ export function* drawStrip(
   source: ScenarioSource,
   registry: Registry,
   language: Language,
-): Generator<void, Strip | null> {
+): Generator<unknown, Strip | null> {
   const opened = openScenario(source, registry);
   yield;
   if (!opened.ok) return null;

@@ -36,7 +36,7 @@ export function* stretchSteps(
   range: StepRange,
   annotator: Annotator<ProtocolTypes> | undefined,
   t: Translate,
-): Generator<void, StretchSteps> {
+): Generator<unknown, StretchSteps> {
   const { entry, trace } = own.stretch;
   const paints = stagePaints(trace, entry.story);
   const { to } = range;

@@ -75,7 +75,7 @@ function* foreseeInParts({ entry, trace }: Stretch): Generator<void> {
 }
 
 /** Tells the runs of these stops in parts. Otherwise each picture would tell its run at once when it appears. */
-export function* prepareStops(stops: readonly PerformedStop[]): Generator<void> {
+export function* prepareStops(stops: readonly PerformedStop[]): Generator<unknown> {
   for (const stop of stops)
     for (const isTurned of [false, true]) {
       const stretch = stretchOf(stop, isTurned);

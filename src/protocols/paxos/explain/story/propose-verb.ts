@@ -1,5 +1,4 @@
-import type { OwnVerb } from '../../../../engine/contract/story';
-import type { VerbField } from '../../../../engine/contract/verb-form';
+import type { OwnVerb, VerbField } from '../../../../engine/contract/verb-form';
 import { highestBallot, writeRequest } from '../dialect/request-words';
 import { say } from './parts';
 

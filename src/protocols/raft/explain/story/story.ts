@@ -1,5 +1,6 @@
 import { asEarlier } from '../../../../engine/contract/result';
-import type { OwnVerb, Story } from '../../../../engine/contract/story';
+import type { Story } from '../../../../engine/contract/story';
+import type { OwnVerb } from '../../../../engine/contract/verb-form';
 import { wordTerm } from '../../../../engine/contract/word-term';
 import { toArray } from '../../../../engine/kernel/vector';
 import { isRunning, nameIn, processOf } from '../../../../engine/kernel/world';

@@ -11,6 +11,7 @@ import { actClaim } from './act-claim';
 import { brokenClaim } from './broken-claim';
 import { electionClaim, hasCounted, misledClaim, openingClaim } from './election-claims';
 import { withHangUps } from './hung-up';
+import { keepsVote } from './idle-votes';
 import type { Claim } from './kinds';
 import { newsWith } from './news';
 import { isChosenBy, overviewOf } from './overview';
@@ -54,12 +55,14 @@ function situation(past: Past<ZooKeeper>): readonly Claim[] {
   return told;
 }
 
-/** Quiet steps change nothing, so skip them. */
+/** Quiet steps change nothing, so skip them. Of several votes that change nothing, the first is enough. */
 function situationBefore(past: Past<ZooKeeper>): readonly Claim[] {
   let index = past.steps.length - 2;
   for (; index >= 0; index--) {
     const step = at(past.steps, index) as Step<ZooKeeper>;
-    if (situations.has(step) || isEventful(step, past.head.world, { tokens })) break;
+    if (situations.has(step)) break;
+    if (isEventful(step, past.head.world, { tokens }) && !(keepsVote(step) && keepsVote(at(past.steps, index - 1))))
+      break;
   }
   const step = at(past.steps, index);
   return (step && situations.get(step)) ?? situation(rewind(past, index));

@@ -9,6 +9,7 @@ import { elections } from './elections';
 import { face, ring } from './face';
 import { fields } from './fields';
 import { beforeRun } from './first-disks';
+import { isIdleVote } from './idle-votes';
 import { claimsWithJoins } from './join-claims';
 import { electionPart, keySentences } from './key-sentences';
 import { logs } from './logs';
@@ -30,6 +31,7 @@ export const story: Story<ZooKeeper> = {
   face,
   ring,
   claims: claimsWithJoins,
+  isIdle: isIdleVote,
   electionPart,
   elections,
   hasTypedDisks: ({ setup }) => !beforeRun(setup).isBlank,
