@@ -78,7 +78,7 @@ export interface Route<P extends ProtocolTypes> {
   readonly to: ProcessId;
 }
 
-/** Facts by keys that no reader sees, such as `ack 1.1`. A blank hides every label that states or reveals what it states. */
+/** Facts by keys that no reader sees, such as `ack 1.1`. A blank hides every label that states or reveals what it states, and those hide no more. */
 export interface Meaning {
   readonly states?: string;
   /** An answer often reveals its request. A blank for the answer leaves the request, from which students work it out. */

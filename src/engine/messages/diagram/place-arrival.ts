@@ -10,7 +10,10 @@ type Fate = Arrival['fate'];
 export const showsArrival = ({ flights, showsAll }: Draft, { message, isKept }: Arrival): boolean =>
   (isKept || showsAll) && flights.has(message);
 
-/** Ends a message. `hasEffect` says that its step also has marks or sends. */
+/**
+ * Ends a message. `hasEffect` says that its step also has marks or sends. If its receiver is already in a lower row, an ignored
+ * reply gets a hollow dot and no head, the arrow of an idle sender moves down, and any other one bends.
+ */
 export function placeArrival(draft: Draft, arrival: Arrival, hasEffect: boolean): void {
   const { fate, isCopy } = arrival;
   const sent = draft.flights.get(arrival.message);
