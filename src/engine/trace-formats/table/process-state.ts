@@ -101,14 +101,20 @@ export function entryAt({ log, lastCommitted }: ProcessState, slot: number): Log
 export const lastSlot = (log: LogRow): number =>
   snapshotLength(log) + log.entries.findLastIndex((entry) => entry !== null && entry.where !== 'missing') + 1;
 
+/** How many entries at the beginning of both rows are the same objects. */
+function sharedEntries(a: LogRow, b: LogRow): number {
+  const end = snapshotLength(a) === snapshotLength(b) ? Math.min(a.entries.length, b.entries.length) : 0;
+  let count = 0;
+  while (count < end && a.entries[count] === b.entries[count]) count++;
+  return count;
+}
+
 /** The entries that a new snapshot covers are not lost, so they are no change. */
 function entryChanges(before: ProcessState, after: ProcessState): readonly EntryChange[] {
   if (before.log === null || after.log === null || before.log === after.log) return [];
   const changes: EntryChange[] = [];
   const end = Math.max(lastSlot(before.log), lastSlot(after.log));
-  const [start, startBefore] = [snapshotLength(after.log) + 1, snapshotLength(before.log) + 1];
-  for (let slot = start; slot <= end; slot++) {
-    if (before.log.entries[slot - startBefore] === after.log.entries[slot - start]) continue;
+  for (let slot = snapshotLength(after.log) + sharedEntries(before.log, after.log) + 1; slot <= end; slot++) {
     const [removed, added] = [entryAt(before, slot), entryAt(after, slot)];
     if (removed?.label !== added?.label || removed?.command !== added?.command) changes.push({ slot, removed, added });
   }

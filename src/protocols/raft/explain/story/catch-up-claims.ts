@@ -59,20 +59,22 @@ export function caughtUp({ past, step, world, actor }: Event, wasBehind: () => b
     return null;
   if (own.commitIndex < leader.context.commitIndex) return null;
   // A new leader can have committed entries without knowing it, and still has to send them.
-  if (
+  const lacksCommits = (): boolean =>
     toArray(past.milestones).some(
       (each) => each.milestone === 'committed' && Number(each.facts.index) > own.commitIndex,
-    )
-  )
-    return null;
+    );
   const values = { name: nameIn(world, actor), leader: nameIn(world, leader.id) };
-  const told = (why: string): Claim =>
-    claimOf('caughtUp', actor, values, { about: about(actor), because: say(`because.${why}`, values) });
+  const told = (why: string): Claim | null =>
+    lacksCommits()
+      ? null
+      : claimOf('caughtUp', actor, values, { about: about(actor), because: say(`because.${why}`, values) });
   if (wasBehind()) return told('caughtUp');
-  // Without a fault, a voter that has entries of this leader is only one message behind.
-  const isSmooth = toArray(past.interventions).every(({ act }) => act.type === 'request' || act.type === 'timer');
-  const isInStep = isSmooth && message.previous.term === message.term && overviewOf(world).voters.includes(actor);
-  if (isLate(message) && hasMissed({ past, step, world, actor }, own)) return isInStep ? null : told('caughtUp');
+  if (isLate(message) && hasMissed({ past, step, world, actor }, own)) {
+    // Without a fault, a voter that has entries of this leader is only one message behind.
+    const isSmooth = toArray(past.interventions).every(({ act }) => act.type === 'request' || act.type === 'timer');
+    const isInStep = isSmooth && message.previous.term === message.term && overviewOf(world).voters.includes(actor);
+    return isInStep ? null : told('caughtUp');
+  }
   // After a restart it may lack nothing, but it does not know what is committed.
   const { log } = leader.context.stable;
   const lackedNothing = [server, server?.earlier].every(
