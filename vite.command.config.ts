@@ -48,7 +48,7 @@ export default defineConfig({
     ssr: 'src/cli/main.ts',
     ssrEmitAssets: true,
     outDir: 'lib',
-    target: 'node20',
+    target: 'node26',
     rolldownOptions: {
       checks: { bundlerTimings: false },
       output: {

@@ -76,9 +76,6 @@ export default defineConfig({
     maxWorkers: '100%',
     // Node imports the modules itself. So `vi.mock` and `import.meta.glob` do not work in unit tests.
     experimental: { viteModuleRunner: false, nodeLoader: false },
-    // A view can still load a part when its test ends. Vitest then fails to note that import for watch mode, which it
-    // ignores itself from Node 22.15 on.
-    onUnhandledError: ({ message }) => !message.includes('"ensureModuleGraphEntry" was pending'),
     execArgv: [
       `--import=${new URL('scripts/register-hooks.mjs', import.meta.url)}`,
       // Vitest would run a setup file again for each test file.

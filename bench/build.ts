@@ -27,7 +27,7 @@ export async function buildChild(root: string, folder: string): Promise<string> 
     ssr: { noExternal: true },
     build: {
       ssr: true,
-      target: 'node20',
+      target: 'node26',
       minify: false,
       outDir: folder,
       emptyOutDir: false,

@@ -1,12 +1,5 @@
 import { getDocument } from 'pdfjs-dist/legacy/build/pdf.mjs';
 
-// pdf.js needs this, and Node 20 lacks it.
-Promise.withResolvers ??= () => {
-  const resolvers = {};
-  const promise = new Promise((resolve, reject) => Object.assign(resolvers, { resolve, reject }));
-  return { promise, ...resolvers };
-};
-
 /** The text of each sheet of a PDF. */
 export async function* sheetTexts(file: Uint8Array): AsyncGenerator<string> {
   const pdf = await getDocument({ data: new Uint8Array(file) }).promise;

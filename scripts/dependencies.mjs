@@ -38,8 +38,7 @@ export function ensureDependencies() {
   console.error('Installing dependencies (once) ...');
   // The options of the npm that runs this script are inherited, as in `npm install --global .`.
   const local = ['--global=false', '--dry-run=false'];
-  // pdf.js asks for a newer Node than we do, but runs only in the browser. npm would warn about that, or refuse.
-  const quiet = ['--engine-strict=false', '--loglevel=error', '--no-audit', '--no-fund'];
+  const quiet = ['--loglevel=error', '--no-audit', '--no-fund'];
   if (npm(['ci', '--include=dev', '--include=optional', ...quiet, ...local])) return true;
   console.error('npm could not install the dependencies. Its message is above. You can also run `npm ci` yourself.');
   return false;

@@ -9,8 +9,6 @@ const installing = ['ci', 'install', 'install-test', 'install-ci-test'];
  * @type {(env: Readonly<Record<string, string | undefined>>, root: string) => boolean}
  */
 export function needsBuild(env, root) {
-  // npm 10 runs `prepare` for `npm pack` in spite of this option.
-  if (env.npm_config_ignore_scripts === 'true') return false;
   const { npm_command: command = '', npm_config_local_prefix: project, npm_config_global: global } = env;
   // In a checkout, npx links the project into its cache, which runs `prepare`.
   if (command === 'exec') return !['lib/ensemble.js', 'dist/index.html'].every((file) => existsSync(join(root, file)));

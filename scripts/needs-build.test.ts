@@ -21,7 +21,6 @@ describe('prepare', () => {
   it.each([
     ['npm ci in a checkout', { ...here, npm_command: 'ci' }],
     ['npm install in a checkout', { ...here, npm_command: 'install' }],
-    ['npm pack --ignore-scripts', { ...here, npm_command: 'pack', npm_config_ignore_scripts: 'true' }],
   ])('does not build for %s', (_, env) => expect(needsBuild(env, projectRoot)).toBe(false));
 
   it('builds for npx in a checkout only if the command or the page is missing', () => {

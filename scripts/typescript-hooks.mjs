@@ -1,7 +1,6 @@
 /**
  * Module hooks with which Node imports the sources in unit tests. Vitest's own runner makes every use of an import a call
  * of a getter, and tsx names every closure at run time. Both slow a simulation down.
- * They must not await anything, because `registerHooks` calls them synchronously.
  */
 import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -12,7 +11,7 @@ const gifEncoder = 'gifenc/dist/gifenc.esm.js';
 /** @param {string} url */
 const isTypeScript = (url) => /\.tsx?($|\?)/.test(url);
 
-/** @type {import('node:module').ResolveHook} */
+/** @type {import('node:module').ResolveHookSync} */
 export function resolve(specifier, context, nextResolve) {
   // Node does not find the names that the CommonJS build of this package exports.
   if (specifier === 'gifenc') return nextResolve(gifEncoder, context);
@@ -29,7 +28,7 @@ export function resolve(specifier, context, nextResolve) {
   return found === undefined ? nextResolve(specifier, context) : { url: found.href, shortCircuit: true };
 }
 
-/** @type {import('node:module').LoadHook} */
+/** @type {import('node:module').LoadHookSync} */
 export function load(url, context, nextLoad) {
   if (url.endsWith('.css')) return { format: 'module', source: '', shortCircuit: true };
   if (url.endsWith('.css?url'))

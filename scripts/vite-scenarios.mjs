@@ -71,7 +71,7 @@ function homesModule(files) {
 }
 
 /**
- * Vite loads these modules, because Node 20 cannot read TypeScript.
+ * Vite loads these modules, because Node cannot resolve their imports, which have no file extension.
  * @type {<T>(path: string) => Promise<T>}
  */
 export async function load(path) {

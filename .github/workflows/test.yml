@@ -13,7 +13,7 @@ jobs:
     runs-on: ubuntu-latest
     # .ci/run installs the browsers by their names in Debian.
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       options: --init --shm-size=2g
     timeout-minutes: 90
     steps:
@@ -31,10 +31,10 @@ jobs:
       matrix:
         include:
           # The ends of `engines` in package.json.
-          - { os: ubuntu-latest, node: 20.19.0 }
+          - { os: ubuntu-latest, node: 26.0.0 }
           - { os: ubuntu-latest, node: latest }
-          - { os: windows-latest, node: 24 }
-          - { os: macos-latest, node: 24 }
+          - { os: windows-latest, node: 26 }
+          - { os: macos-latest, node: 26 }
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     steps:
