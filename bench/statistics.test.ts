@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { growthOf, median, quantile } from './statistics';
 
@@ -12,8 +12,8 @@ describe('a quantile', () => {
     [1, 100],
   ])('of one to a hundred at %d is %d', (share, value) => expect(quantile(hundred, share)).toBe(value));
 
-  it('is the smallest value with this share at or below it', () => {
-    fc.assert(
+  it('is the smallest value with this share at or below it', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.integer(), { minLength: 1 }),
         fc.double({ min: 0.01, max: 1, noNaN: true }),

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { fromMarkdown } from 'mdast-util-from-markdown';
 import { expect, it } from 'vitest';
 import { parseMarkdown } from '../../src/engine/lessons/parse-markdown';
@@ -26,7 +26,7 @@ const change = fc.record({
 const changed = (text, { at, removed, opening, closing, times }) =>
   `${text.slice(0, at)}${opening.repeat(times)}a${closing.repeat(times)}${text.slice(at + removed)}`;
 
-it('a damaged lesson is read, or refused with one of its lines', () => {
+it('a damaged lesson is read, or refused with one of its lines', async () => {
   const outcomes = new Set();
   const property = fc.property(fc.array(change, { minLength: 1, maxLength: 2 }), (changes) => {
     const text = changes.reduce(changed, lecture);
@@ -34,11 +34,11 @@ it('a damaged lesson is read, or refused with one of its lines', () => {
     outcomes.add(ok ? 'read' : problem.expected.id);
     if (!ok) expect(text.split(/\r\n|\r|\n/)[problem.line - 1]).toBeDefined();
   });
-  fc.assert(property, { seed: 1, numRuns: shareOf(600) });
+  await fc.assert(property, { seed: 1, numRuns: shareOf(600) });
   expect([...outcomes]).toEqual(expect.arrayContaining(['read', 'course.expected.signs', 'scenario.yaml']));
 });
 
-it('the pieces of a long text give the tree of the whole', () => {
+it('the pieces of a long text give the tree of the whole', async () => {
   const line = fc.constantFrom(
     ...['', '', 'a *b*', '- a', '- a', '  - b', '2. c', '> d', '> - e', '  f', '===', '---', '## g'],
     ...['~~~\n- h\n\n~~~', '<!--\n\n> i\n-->', '<div>', '  `j`'],
@@ -49,5 +49,5 @@ it('the pieces of a long text give the tree of the whole', () => {
       fromMarkdown(text).children,
     );
   });
-  fc.assert(property, { seed: 1, numRuns: shareOf(8), endOnFailure: true });
+  await fc.assert(property, { seed: 1, numRuns: shareOf(8), endOnFailure: true });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { entries } from '../../src/cli/entries';
 import { shippedLessons, shippedLibrary } from '../../src/cli/lesson-files';
@@ -137,7 +137,7 @@ describe('a lecture about a crash', () => {
     expect(withStopMoved({ stops: ['a', 'b', 'c'] }, 0, 1).stops).toEqual(['b', 'a', 'c']);
   });
 
-  it('reads back whatever is typed', () => {
+  it('reads back whatever is typed', async () => {
     const signs = [
       '#',
       '## watch:',
@@ -179,7 +179,7 @@ describe('a lecture about a crash', () => {
       ];
       expect([title.en, ...stops.map(({ texts }) => written(texts.en))]).toEqual([one, written(text)]);
     });
-    fc.assert(property, { seed: 1, numRuns: 150 });
+    await fc.assert(property, { seed: 1, numRuns: 150 });
   });
 });
 

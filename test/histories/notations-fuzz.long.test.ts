@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { readAnyHistory } from '../../src/engine/histories/notations/read-any-history';
 import { historyLimits } from '../../src/engine/histories/operation';
@@ -53,7 +53,7 @@ const writers = {
 };
 const runs = { seed: 1, numRuns: 300 };
 
-it.each(Object.keys(writers))('gives %s the verdict of the same history with time spans', (notation) => {
+it.each(Object.keys(writers))('gives %s the verdict of the same history with time spans', async (notation) => {
   const check = (history) => {
     const { linearizable, sequential } = verdictOn(readHistory(history.map(lineText).join('\n')).operations);
     const read = readAnyHistory(writers[notation](history));
@@ -61,10 +61,10 @@ it.each(Object.keys(writers))('gives %s the verdict of the same history with tim
     const isOpen = notation === 'textbook' && sequential;
     expect(verdictOn(read.operations)).toMatchObject({ linearizable: isOpen ? null : linearizable, sequential });
   };
-  fc.assert(fc.property(histories, check), runs);
+  await fc.assert(fc.property(histories, check), runs);
 });
 
-it.each(Object.keys(writers))('judges damaged %s, or names a line of it', (notation) => {
+it.each(Object.keys(writers))('judges damaged %s, or names a line of it', async (notation) => {
   const noise = fc.string({ unit: fc.constantFrom(...'()[]{}"\\#_:;|-?=1x \t\n→值') });
   const check = (history, place, removed, added) => {
     const whole = writers[notation](history);
@@ -75,15 +75,15 @@ it.each(Object.keys(writers))('judges damaged %s, or names a line of it', (notat
     expect(new Set(operations.map(({ line }) => line)).size).toBe(operations.length);
     expect(verdictOn(operations).sequential).toBeTypeOf('boolean');
   };
-  fc.assert(fc.property(histories, fc.nat(), fc.nat(9), noise, check), runs);
+  await fc.assert(fc.property(histories, fc.nat(), fc.nat(9), noise, check), runs);
 });
 
-it('refuses a vector that is cut off anywhere', () => {
+it('refuses a vector that is cut off anywhere', async () => {
   const check = (history, place) => {
     const text = writers.edn(history);
     expect(readAnyHistory(text.slice(0, 1 + (place % (text.length - 1)))).problems).toHaveLength(1);
   };
-  fc.assert(fc.property(histories, fc.nat(), check), runs);
+  await fc.assert(fc.property(histories, fc.nat(), check), runs);
 });
 
 it.each([

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { readHistory } from '../../src/engine/histories/read-history';
 import { verdictOn } from '../../src/engine/histories/verdict';
@@ -75,7 +75,7 @@ it.each([
   ['all operations', mixed, ['cornered', 'future', 'stale', 'unwritten']],
   ['one contended key', contended, ['cornered', 'spoils']],
   ['two keys with many ties', tied, ['reversed']],
-])('the verdict on a history of %s agrees with the definitions', (_, choices, kinds) => {
+])('the verdict on a history of %s agrees with the definitions', async (_, choices, kinds) => {
   const [outcomes, conflicts] = [new Set(), new Set()];
   const property = fc.property(drawnHistory(choices), (history) => {
     const [calls, { store }] = [callsOf(history), history];
@@ -101,6 +101,6 @@ it.each([
     outcomes.add(`${linearizable} ${sequential}`);
     if (conflict !== null) conflicts.add(conflict.kind);
   });
-  fc.assert(property, { seed: 1, numRuns: 1500, unbiased: true });
+  await fc.assert(property, { seed: 1, numRuns: 1500, plugins: [fc.unbiased()] });
   expect([outcomes.size, [...conflicts].sort()]).toEqual([3, expect.arrayContaining(kinds)]);
 });

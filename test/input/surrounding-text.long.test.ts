@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { readAnyHistory } from '../../src/engine/histories/notations/read-any-history';
 import { paste } from '../../src/engine/runs/start/paste';
@@ -23,7 +23,7 @@ const withNoise = (rows, { above, below, frame, remarks }) =>
   );
 
 /** `read` returns the answer, or the number of the line that it refuses. A reader that refuses too much fails too. */
-function expectSameOrRefused(clean, read, leastShare) {
+async function expectSameOrRefused(clean, read, leastShare) {
   const numRuns = 150;
   let answered = 0;
   const check = (rows, added) => {
@@ -34,7 +34,7 @@ function expectSameOrRefused(clean, read, leastShare) {
     expect(found, text).toEqual(expected);
     answered++;
   };
-  fc.assert(fc.property(clean, noise, check), { seed: 1, numRuns });
+  await fc.assert(fc.property(clean, noise, check), { seed: 1, numRuns });
   expect(answered / numRuns).toBeGreaterThan(leastShare);
 }
 
@@ -49,13 +49,13 @@ it.each([
   ['zookeeper', 'votes', digit.map((n) => `(2, ${n}, #)`)],
   ['zookeeper', 'labels', digit.map((n) => `myid=#, zxid=0x30000100${n}`)],
   ['paxos', 'proposals', digit.map((n) => `accepted (${n}, red)`)],
-])('reads the same logs of %s from %s with text around them, or refuses a line', (protocol, _, row) => {
+])('reads the same logs of %s from %s with text around them, or refuses a line', async (protocol, _, row) => {
   const empty = pasted(protocol);
   const read = (text) => {
     const { draft, rows, notes } = paste(empty, text, 0);
     return rows === undefined ? notes[0].values.line : draft.cards;
   };
-  expectSameOrRefused(rowsOf(['S#: ', 'Server # ', '@: ', '节点#：', ''], row), read, 0.8);
+  await expectSameOrRefused(rowsOf(['S#: ', 'Server # ', '@: ', '节点#：', ''], row), read, 0.8);
 });
 
 const call = fc.tuple(fc.constantFrom('W', 'R'), digit);
@@ -71,7 +71,7 @@ it.each([
     ),
     0.05,
   ],
-])('reads the same history from %s with text around it, or refuses a line', (_, rows, leastShare) => {
+])('reads the same history from %s with text around it, or refuses a line', async (_, rows, leastShare) => {
   const read = (text) => {
     const { operations, problems } = readAnyHistory(text);
     const start = operations[0]?.from;
@@ -79,5 +79,5 @@ it.each([
       problems[0]?.line ?? operations.map(({ line, position, from, to, ...rest }) => [from - start, to - start, rest])
     );
   };
-  expectSameOrRefused(rows, read, leastShare);
+  await expectSameOrRefused(rows, read, leastShare);
 });

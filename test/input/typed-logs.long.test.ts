@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { folderWith } from '../../src/cli/folder-fixture';
 import { paste } from '../../src/engine/runs/start/paste';
@@ -80,7 +80,7 @@ describe('ensemble explain with bare rows', () => {
 });
 
 describe('random rows', () => {
-  it('give the same terms in every notation', () => {
+  it('give the same terms in every notation', async () => {
     const log = fc
       .array(fc.integer({ min: 1, max: 12 }), { minLength: 2, maxLength: 6 })
       .map((terms) => terms.toSorted((a, b) => a - b));
@@ -94,12 +94,12 @@ describe('random rows', () => {
       );
       expect(afterPaste('raft', rows.join('\r\n')).logs).toBe(logs.map((terms) => terms.join(' ')).join(' / '));
     });
-    fc.assert(property, { seed: 1, numRuns: 100 });
+    await fc.assert(property, { seed: 1, numRuns: 100 });
   });
 
   it.each(['raft', 'zookeeper', 'multi-paxos'])(
     'leave a start of %s, a mistake or a refusal, and always a note',
-    (protocol) => {
+    async (protocol) => {
       const piece = fc.constantFrom(
         ...'\n\n\n  ()[]|:,.="-0123x',
         'S1',
@@ -121,7 +121,7 @@ describe('random rows', () => {
           mistakes.length > 0,
         ]);
       });
-      fc.assert(property, { seed: 1, numRuns: 150 });
+      await fc.assert(property, { seed: 1, numRuns: 150 });
     },
   );
 });

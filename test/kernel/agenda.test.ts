@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   type Agenda,
@@ -60,17 +60,17 @@ const copied = (before: Agenda<Toy>, after: Agenda<Toy>): number => {
 };
 
 describe('an agenda', () => {
-  it('sorts its entries by time, then by id, in every version', () => {
+  it('sorts its entries by time, then by id, in every version', async () => {
     const property = fc.property(moves, (list) => {
       for (const { agenda, twin } of versionsOf(list)) {
         expect(first(agenda)).toEqual(twin[0] ?? null);
         expect(entries(agenda)).toEqual(twin);
       }
     });
-    fc.assert(property, { seed: 1, numRuns: shareOf(200) });
+    await fc.assert(property, { seed: 1, numRuns: shareOf(200) });
   });
 
-  it('returns its entries in order', () => {
+  it('returns its entries in order', async () => {
     const property = fc.property(fc.array(fc.integer({ min: 0, max: 20 }), { maxLength: 100 }), (times) => {
       const items = times.map(bootAt);
       let agenda = agendaOf(items);
@@ -81,7 +81,7 @@ describe('an agenda', () => {
       }
       expect(taken).toEqual(inOrder(items));
     });
-    fc.assert(property, { seed: 2, numRuns: shareOf(200) });
+    await fc.assert(property, { seed: 2, numRuns: shareOf(200) });
   });
 
   it.each([

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { advance, between, type RandomState, seeded, uniform } from '../../src/engine/kernel/random';
 import { shareOf } from '../share';
@@ -26,7 +26,7 @@ describe('a generator', () => {
     for (const count of counts) expect(Math.abs(count - 2000)).toBeLessThan(200);
   });
 
-  it('draws whole numbers from a range, both ends included', () => {
+  it('draws whole numbers from a range, both ends included', async () => {
     const property = fc.property(
       fc.integer(),
       fc.integer({ min: -50, max: 50 }),
@@ -41,7 +41,7 @@ describe('a generator', () => {
         expect([...seen].toSorted((a, b) => a - b)).toEqual(Array.from({ length: width + 1 }, (_, i) => low + i));
       },
     );
-    fc.assert(property, { seed: 1, numRuns: shareOf(100) });
+    await fc.assert(property, { seed: 1, numRuns: shareOf(100) });
   });
 
   it('differs for other names and other seeds', () => {

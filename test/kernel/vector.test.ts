@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   at,
@@ -90,7 +90,7 @@ function arraysIn({ root, tail }: Vector<number>): Set<unknown> {
 }
 
 describe('a vector', () => {
-  it('behaves like an array in every version and branch', () => {
+  it('behaves like an array in every version and branch', async () => {
     const property = fc.property(changes, (list) => {
       for (const { vector, twin } of versionsOf(list)) {
         expect(vector.length).toBe(twin.length);
@@ -98,10 +98,10 @@ describe('a vector', () => {
         expect(last(vector)).toBe(twin[twin.length - 1]);
       }
     });
-    fc.assert(property, { seed: 1, numRuns: shareOf(150) });
+    await fc.assert(property, { seed: 1, numRuns: shareOf(150) });
   });
 
-  it('finds elements and ranges, and returns nothing outside', () => {
+  it('finds elements and ranges, and returns nothing outside', async () => {
     const property = fc.property(changes, fc.array(fc.tuple(share, share), { maxLength: 10 }), (list, places) => {
       const { vector, twin } = versionsOf(list).at(-1) as Version;
       expect([at(vector, -1), at(vector, twin.length)]).toEqual([undefined, undefined]);
@@ -112,7 +112,7 @@ describe('a vector', () => {
         expect([...slice(vector, from)]).toEqual(twin.slice(from));
       }
     });
-    fc.assert(property, { seed: 2, numRuns: shareOf(150) });
+    await fc.assert(property, { seed: 2, numRuns: shareOf(150) });
   });
 
   it.each([0, 1, 31, 32, 33, 1023, 1024, 1025, 1055, 1056, 1057, 32767, 32768, 32799, 32800, 32801, 33825])(
@@ -133,7 +133,7 @@ describe('a vector', () => {
     },
   );
 
-  it('finds the first element that meets a condition', () => {
+  it('finds the first element that meets a condition', async () => {
     const property = fc.property(
       fc.array(fc.integer({ min: 0, max: 50 }), { maxLength: 120 }),
       fc.integer({ min: -1, max: 52 }),
@@ -143,7 +143,7 @@ describe('a vector', () => {
         expect(lowerBound(vectorOf(sorted), (n) => n > bound)).toBe(found === -1 ? sorted.length : found);
       },
     );
-    fc.assert(property, { seed: 3, numRuns: shareOf(300) });
+    await fc.assert(property, { seed: 3, numRuns: shareOf(300) });
   });
 
   it('copies O(log n) arrays a change: at most one of each level, and the tail', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { StepIndex } from '../../src/engine/kernel/ids';
 import { at } from '../../src/engine/kernel/vector';
@@ -38,9 +38,9 @@ const deeds: readonly ((side: Side, runs: readonly PlayerStore[], n: number) => 
   (_side, _runs, n) => setMirrored(page, n % 2 === 0),
 ];
 
-it('two runs on one tape are always at the same instant', () => {
+it('two runs on one tape are always at the same instant', async () => {
   let alone = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(fc.tuple(fc.nat(deeds.length - 1), fc.constantFrom<Side>(0, 1), fc.nat(1_000)), { maxLength: 25 }),
       (done) => {

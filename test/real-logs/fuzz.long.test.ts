@@ -1,5 +1,5 @@
 import { gunzipSync, gzipSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { jsonOf } from '../../src/features/real-logs/model/json';
 import { observedRun } from '../../src/features/real-logs/model/play/observed-run';
@@ -53,7 +53,7 @@ const linesIn = (text) => text.split(/\r{0,2}\n|\r/.exec(text)?.[0] === '\r' ? /
 describe('logs with random damage', () => {
   it('are refused, or get a report with valid times and true quotes, and a run without their text', () =>
     check(
-      fc.asyncProperty(damaged, async (texts) => {
+      fc.property(damaged, async (texts) => {
         const { report, problem } = await read(texts);
         expect([undefined, 'real-logs.problem.unknown']).toContain(problem?.id);
         if (problem) return;
@@ -77,7 +77,7 @@ describe('logs with random damage', () => {
 
   it('never hide a fatal line at their end', () =>
     check(
-      fc.asyncProperty(damaged, async (texts) => {
+      fc.property(damaged, async (texts) => {
         const last =
           '\n2027-01-01 10:00:00,000 [myid:1] - FATAL [main] - The end\n2027-01-01 10:00:00.000000 C | etcdmain: The end';
         const { alarms, verdict } = await reportOn({ ...texts, secret0: texts.secret0 + last });
@@ -103,7 +103,7 @@ describe('a packed log', () => {
 
   it('can have several members and zeros at its end, in chunks of any size', () =>
     check(
-      fc.asyncProperty(fc.nat(600), size, async (zeros, length) => {
+      fc.property(fc.nat(600), size, async (zeros, length) => {
         expect(await unpacked(Buffer.concat([packed, Buffer.alloc(zeros)]), length)).toBe(text.trimEnd());
       }),
       40,
@@ -111,7 +111,7 @@ describe('a packed log', () => {
 
   it('is refused after a flipped bit, unless its text is the same', () =>
     check(
-      fc.asyncProperty(fc.integer({ min: 2, max: packed.length - 1 }), fc.nat(7), size, async (at, bit, length) => {
+      fc.property(fc.integer({ min: 2, max: packed.length - 1 }), fc.nat(7), size, async (at, bit, length) => {
         const bytes = packed.map((byte, i) => (i === at ? byte ^ (1 << bit) : byte));
         expect(['real-logs.problem.damaged', text.trimEnd()]).toContain(await unpacked(bytes, length));
       }),

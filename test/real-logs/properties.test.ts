@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { jsonOf } from '../../src/features/real-logs/model/json';
 import { shareOf } from '../share';
@@ -57,7 +57,7 @@ describe.each(incidents)('the logs of $name', ({ truth, texts }) => {
     // A fragment can show that the heartbeats of a stalled leader were late, and lack the timeouts of the others.
     const late = truth.findings.filter(({ kind }) => kind === 'silent').map(({ id }) => `late-heartbeats ${id}`);
     const allowed = [...leadersIn(truth), ...findingsIn(truth), ...late];
-    const property = fc.asyncProperty(damages, async (steps) => {
+    const property = fc.property(damages, async (steps) => {
       const answer = await read(steps.reduce((damaged, step) => step(damaged), texts));
       const json = answer.ok ? jsonOf(answer.report) : { leaders: [], findings: [] };
       // These two rest on missing lines. A line that has lost its writer still shows its fault.
@@ -83,7 +83,7 @@ describe.each(incidents)('the logs of $name', ({ truth, texts }) => {
       json.syncs.length,
     ];
     const whole = summary(await jsonOn(texts));
-    const [prefixed] = fc.sample(prefixes, { seed: 1, numRuns: 1 });
+    const [prefixed] = await fc.sample(prefixes, { seed: 1, numRuns: 1 });
     expect(summary(await jsonOn(interleaved(prefixed(texts))))).toEqual(whole);
     const pasted = (text) => `$ cat server.log\r\n"${text.replace(/[ \t]+/g, ' ').replaceAll('\n', '\r\n')}"`;
     expect(summary(await jsonOn(eachLog(texts, pasted)))).toEqual(whole);

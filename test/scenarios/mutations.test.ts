@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { entries } from '../../src/cli/entries';
 import { shippedScenarios } from '../../src/cli/shipped';
@@ -46,9 +46,9 @@ function expectClear(problem: Diagnostic): void {
 }
 
 describe('damaged scenarios', () => {
-  it('run, or say where the mistake is', () => {
+  it('run, or say where the mistake is', async () => {
     let performed = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(), edits, (which, changes) => {
         const text = changes.reduce(edited, texts[which % texts.length] ?? '');
         const read = readScript({ file: '', text }, entries);

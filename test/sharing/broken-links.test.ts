@@ -1,5 +1,5 @@
 import { deflateRawSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { hasText } from '../../src/engine/i18n/translator';
 import type { Registry } from '../../src/engine/runs/registry';
@@ -218,7 +218,7 @@ describe('1,000 broken links', () => {
   it('never throw, and never open a different run', async () => {
     let refused = 0;
     await fc.assert(
-      fc.asyncProperty(fc.array(edit, { minLength: 1, maxLength: 4 }), async (edits) => {
+      fc.property(fc.array(edit, { minLength: 1, maxLength: 4 }), async (edits) => {
         const fragment = link.slice(link.indexOf('#'));
         const opened = await open(edited(fragment, edits));
         expectHonest(opened);
@@ -232,7 +232,7 @@ describe('1,000 broken links', () => {
   it('never open a different moment of a scenario', async () => {
     const fragment = place.slice(place.indexOf('#'));
     await fc.assert(
-      fc.asyncProperty(fc.array(edit, { minLength: 1, maxLength: 2 }), async (edits) => {
+      fc.property(fc.array(edit, { minLength: 1, maxLength: 2 }), async (edits) => {
         const broken = edited(fragment, edits);
         const opened = await open(broken);
         // Without a checksum it is a typed link, which can name any moment.
@@ -264,7 +264,7 @@ describe('1,000 broken links', () => {
       'create /c',
     );
     await fc.assert(
-      fc.asyncProperty(fc.array(fc.tuple(fc.nat(), value), { minLength: 1, maxLength: 2 }), async (changes) => {
+      fc.property(fc.array(fc.tuple(fc.nat(), value), { minLength: 1, maxLength: 2 }), async (changes) => {
         const copy: unknown = structuredClone(data);
         // Insert a copy, because a value cannot contain itself.
         for (const [i, put] of changes) setAt(copy, places[i % places.length] ?? [], structuredClone(put));

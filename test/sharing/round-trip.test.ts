@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { duration, messageId, processId } from '../../src/engine/kernel/ids';
 import { isRunning } from '../../src/engine/kernel/world';
@@ -62,7 +62,7 @@ describe('a saved run', () => {
     const kinds = new Set<unknown>();
     let mostBranches = 0;
     await fc.assert(
-      fc.asyncProperty(fc.boolean(), deeds, async (isOwn, done) => {
+      fc.property(fc.boolean(), deeds, async (isOwn, done) => {
         const player = playerOf();
         if (isOwn) player.getState().open(own);
         player.getState().seekStep(60 as never);

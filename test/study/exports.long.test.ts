@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { zipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
 import { createTranslator } from '../../src/engine/i18n/translator';
@@ -259,7 +259,7 @@ describe('the reader of tables', () => {
     const answer = fc.constantFrom('[Ann]', '[Ann*]', '[Bob]', '[7701]', '', '-', 'ENSHW1-G2V7').map(withCodes);
     const row = fc.tuple(fc.constantFrom('Ann', 'Bob', 'Lee, Ann'), fc.constantFrom('7701', '7702', ''), noise, answer);
     const signs = [fc.constantFrom(...',;\t'), fc.constantFrom('\n', '\r\n', '\r', '\n,,\n')];
-    const property = fc.asyncProperty(fc.array(row, { maxLength: 6 }), ...signs, async (some, delimiter, end) => {
+    const property = fc.property(fc.array(row, { maxLength: 6 }), ...signs, async (some, delimiter, end) => {
       const table = [['Name', 'Student ID', 'Remark', 'Code'], ...some, ['Ann', '7701', '', code]];
       const quoted = (cell) => (/[",;\t\n]/.test(cell) ? `"${cell.replaceAll('"', '""')}"` : cell);
       const text = table.map((cells) => cells.map(quoted).join(delimiter)).join(end);
@@ -273,12 +273,12 @@ describe('the reader of tables', () => {
     await fc.assert(property, seeded);
   });
 
-  it('finds a code in any noise', () => {
+  it('finds a code in any noise', async () => {
     const property = fc.property(fc.array(noise), fc.array(noise), (before, after) => {
       const rows = findCodes([...before, code, ...after].join(' '), '');
       expect(sortCodes(homework, rows).accepted).toMatchObject([{ student: 'Ann' }]);
     });
-    fc.assert(property, seeded);
+    await fc.assert(property, seeded);
   });
 
   it('reads or refuses a damaged file, and invents no answer', async () => {
@@ -287,7 +287,7 @@ describe('the reader of tables', () => {
       workbookOf([sheetOf([['Ann', code]])]),
       moodleZipOf([['Ann', code]]),
     ];
-    const property = fc.asyncProperty(fc.constantFrom(...files), fc.nat(), fc.nat(255), async (file, at, byte) => {
+    const property = fc.property(fc.constantFrom(...files), fc.nat(), fc.nat(255), async (file, at, byte) => {
       const read = await readExport(file.with(at % file.length, byte), '');
       if (!read.ok) expect(read.problem.id).toMatch(/^gradebook\.code\./);
       for (const each of sortCodes(homework, read.value ?? []).accepted)

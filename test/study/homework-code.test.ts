@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { csvOf } from '../../src/engine/trace-formats/csv-of';
 import { findCodes } from '../../src/features/practice/model/find-codes';
@@ -49,7 +49,7 @@ const wrappers = [
 const fillers = [' ', '\r\n', '\n> ', '\u200b', '\u3000', '&nbsp;', '&amp;nbsp;', '&#45;', '<br />', '\\n', '_x000D_'];
 
 describe('a code', () => {
-  it('survives what people and course systems do to text', () => {
+  it('survives what people and course systems do to text', async () => {
     const changes = [fc.constantFrom(...wrappers), fc.constantFrom(...fillers), fc.nat()] as const;
     const property = fc.property(handedIn, handedIn, ...changes, (first, second, wrap, filler, place) => {
       const code = writeCode(first);
@@ -57,10 +57,10 @@ describe('a code', () => {
       const broken = code.slice(0, at) + filler + code.slice(at);
       expect(readIn(`${wrap(code)}\n${broken} ${writeCode(second)}`)).toEqual([first, first, second]);
     });
-    fc.assert(property, seeded);
+    await fc.assert(property, seeded);
   });
 
-  it('is named and never read with a wrong, swapped or missing character, and does not harm the next one', () => {
+  it('is named and never read with a wrong, swapped or missing character, and does not harm the next one', async () => {
     const property = fc.property(handedIn, fc.nat(), fc.constantFrom(...'23456789ABCXYZ'), (value, place, other) => {
       const code = writeCode(value).replaceAll('-', '');
       const at = 6 + (place % (code.length - 7));
@@ -74,7 +74,7 @@ describe('a code', () => {
         ]);
       }
     });
-    fc.assert(property, seeded);
+    await fc.assert(property, seeded);
   });
 
   it('has at most 100 characters for ten predictions with their reasons', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { nextRound } from '../../src/features/practice/model/next-round';
 import { outlookOf } from '../../src/features/practice/model/outlook';
@@ -45,7 +45,7 @@ const students = {
 const plans = fc.record({
   days: fc.integer({ min: 1, max: 30 }),
   isAll: fc.boolean(),
-  choices: fc.infiniteStream(fc.noBias(fc.nat(9999))),
+  choices: fc.iterator(fc.noBias(fc.nat(9999)), { minLength: Number.POSITIVE_INFINITY }),
 });
 
 function simulate(student, [month, date], { days, isAll, choices }) {
@@ -107,11 +107,11 @@ function simulate(student, [month, date], { days, isAll, choices }) {
 afterEach(() => vi.unstubAllEnvs());
 
 describe.each(Object.keys(students))('the plan keeps its word to a student who is %s', (name) =>
-  it.each(zones)('in %s', (zone, hoursInJanuary, change) => {
+  it.each(zones)('in %s', async (zone, hoursInJanuary, change) => {
     vi.stubEnv('TZ', zone);
     expect(new Date(Date.UTC(2027, 0, 1)).getTimezoneOffset() + 60 * hoursInJanuary).toBe(0);
     const seed = 100 * change[0] + hoursInJanuary;
-    fc.assert(
+    await fc.assert(
       fc.property(plans, (plan) => simulate(students[name], change, plan)),
       { seed, numRuns: 3, endOnFailure: true },
     );

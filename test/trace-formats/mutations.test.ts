@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createTranslator, hasText } from '../../src/engine/i18n/translator';
 import { begin, extend, intervene } from '../../src/engine/kernel/run';
@@ -60,9 +60,9 @@ const damages: fc.Arbitrary<Damage> = fc
   );
 
 /** A damaged file must be rejected with an error message, or give exactly the same run. */
-function check(read: Reader, numRuns: number): ReadonlyMap<string, number> {
+async function check(read: Reader, numRuns: number): Promise<ReadonlyMap<string, number>> {
   const outcomes = new Map<string, number>();
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(damages, { minLength: 1, maxLength: 2 }), ([first, second]) => {
       if (first === undefined) return;
       const file = files[first.file] ?? nothing;
@@ -99,15 +99,15 @@ const believer: Reader = (text) => {
 };
 
 describe('damaged files', () => {
-  it('are rejected with an error message, or give the same run', () => {
-    const outcomes = check(reader, shareOf(1_500));
+  it('are rejected with an error message, or give the same run', async () => {
+    const outcomes = await check(reader, shareOf(1_500));
     const same = outcomes.get('same') ?? 0;
     expect(same).toBeGreaterThan(shareOf(50));
     expect(same).toBeLessThan(shareOf(1_000));
     expect(outcomes.size).toBeGreaterThan(15);
   });
 
-  it('would fool a reader that does not compare the steps', () => {
-    expect(() => check(believer, 1_500)).toThrow(/Property failed/);
+  it('would fool a reader that does not compare the steps', async () => {
+    await expect(check(believer, 1_500)).rejects.toThrow(/Property failed/);
   });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /** Damages a text. The numbers select a place, modulo the length. */
 export type Mutation = (text: string) => string;

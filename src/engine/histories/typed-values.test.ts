@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { readHistory } from './read-history';
 import { verdictOn } from './verdict';
@@ -86,7 +86,7 @@ describe('a typed call', () => {
     ['get x ""|append x a', 'a'],
   ])('appends in “%s”', (calls, value) => expect(verdictOn(operationsOf(`${calls}|get x ?`)).values).toEqual([value]));
 
-  it('reads back as it was written', () => {
+  it('reads back as it was written', async () => {
     const text = fc.string({ unit: fc.constantFrom(...'a1 #"\',;.:=->()[]?', 'ok'), maxLength: 4 });
     const property = fc.property(
       text,
@@ -109,7 +109,7 @@ describe('a typed call', () => {
         expect(withChanged(written, operation)).toBe(written);
       },
     );
-    fc.assert(property, { seed: 1, numRuns: 500 });
+    await fc.assert(property, { seed: 1, numRuns: 500 });
   });
 });
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { shareOf } from '../../../test/share';
 import {
@@ -45,7 +45,7 @@ function objectsIn(value: unknown, found: Set<object>): Set<object> {
 }
 
 describe('a persistent map', () => {
-  it('behaves like a Map whose entries are sorted by key, after every change', () => {
+  it('behaves like a Map whose entries are sorted by key, after every change', async () => {
     const property = fc.property(changes, (list) => {
       const twin = new Map<string, number>();
       let map = emptyMap<number>();
@@ -57,10 +57,10 @@ describe('a persistent map', () => {
         expect(mapGet(map, change.key)).toBe(twin.get(change.key));
       }
     });
-    fc.assert(property, { seed: 1, numRuns: shareOf(200) });
+    await fc.assert(property, { seed: 1, numRuns: shareOf(200) });
   });
 
-  it('does not change older versions', () => {
+  it('does not change older versions', async () => {
     const property = fc.property(changes, (list) => {
       const versions: { readonly map: PersistentMap<number>; readonly entries: string }[] = [];
       let map = emptyMap<number>();
@@ -70,7 +70,7 @@ describe('a persistent map', () => {
       }
       for (const { map, entries } of versions) expect(JSON.stringify([...mapEntries(map)])).toBe(entries);
     });
-    fc.assert(property, { seed: 2, numRuns: shareOf(100) });
+    await fc.assert(property, { seed: 2, numRuns: shareOf(100) });
   });
 
   it('returns the same map if nothing changes', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parse, parseDocument, stringify } from 'yaml';
 import { cutScenario } from './front-matter';
@@ -11,7 +11,7 @@ function fieldsOf(yaml: string, task?) {
 }
 
 describe('front matter', () => {
-  it('is what the YAML library reads, if that has written it', () => {
+  it('is what the YAML library reads, if that has written it', async () => {
     const text = fc
       .string({ unit: fc.constantFrom(...'ab 1:#-"\'\\,[]{}|>&*!?\n\t你'), maxLength: 30 })
       .filter((each) => !/^\s*\t\s*\n/.test(each));
@@ -24,7 +24,7 @@ describe('front matter', () => {
         fc.dictionary(key, tie('value')),
       ),
     }));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.dictionary(key, value), fc.constantFrom('any', 'flow'), (fields, collectionStyle) => {
         const yaml = stringify(fields, { collectionStyle, lineWidth: 30 }).slice(0, -1);
         // The library cannot read all that it writes.

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { duration } from '../kernel/ids';
 import { readShare } from '../text/read-quantity';
@@ -21,8 +21,8 @@ describe('durations', () => {
     expect(readDuration(text)).toBeNull();
   });
 
-  it('stay the same when they are written and read again', () => {
-    fc.assert(
+  it('stay the same when they are written and read again', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: longestSpan }), (span) => readDuration(writeDuration(span)) === span),
       { seed: 1 },
     );

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { embedPanels as offeredPanels } from '../../features/share/ui/ports';
 import { hasText } from '../i18n/translator';
@@ -117,10 +117,10 @@ describe('messages to an embedded page', () => {
     expect(hasText('en', `sharing.embed.message.${id}`)).toBe(true);
   });
 
-  it('never throw, not even for random data', () => {
+  it('never throw, not even for random data', async () => {
     // JavaScript cannot convert an object without a prototype to a string.
     const anything = fc.anything({ withNullPrototype: true });
-    fc.assert(
+    await fc.assert(
       fc.property(anything, anything, (type, more) => {
         readRequest(type);
         readRequest({ ensemble: 1, type, instant: more, step: more, link: more, line: more });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { shareOf } from '../../../test/share';
 import { placeIn, scanJson } from './scan-json';
@@ -18,10 +18,10 @@ const depthOf = (value: unknown): number =>
   typeof value === 'object' && value !== null ? 1 + Math.max(0, ...Object.values(value).map(depthOf)) : 0;
 
 describe('the scanner of JSON', () => {
-  it('accepts the same texts as JSON.parse', () => {
+  it('accepts the same texts as JSON.parse', async () => {
     const text = fc.array(signs, { maxLength: 12 }).map((parts) => parts.join(''));
     let taken = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(text, (candidate) => {
         const fault = scanJson(candidate, deepest);
         if (fault === null) taken++;
@@ -32,8 +32,8 @@ describe('the scanner of JSON', () => {
     expect(taken).toBeGreaterThan(100);
   });
 
-  it('accepts every value up to the allowed depth', () => {
-    fc.assert(
+  it('accepts every value up to the allowed depth', async () => {
+    await fc.assert(
       fc.property(fc.jsonValue({ maxDepth: 11 }), fc.constantFrom(0, 2), (value, indent) => {
         const fault = scanJson(JSON.stringify(value, null, indent), deepest);
         expect(fault?.type ?? 'fine').toBe(depthOf(value) > deepest ? 'tooDeep' : 'fine');

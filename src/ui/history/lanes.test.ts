@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { shareOf } from '../../../test/share';
 import { lanesOf } from './lanes';
@@ -7,8 +7,8 @@ const span = fc
   .record({ lane: fc.nat(2), from: fc.nat(50), length: fc.integer({ min: 1, max: 20 }), width: fc.nat(200) })
   .map((each) => ({ ...each, to: each.from + each.length }));
 
-it('keeps the order of time, has room for each label, and never covers a bar', () => {
-  fc.assert(
+it('keeps the order of time, has room for each label, and never covers a bar', async () => {
+  await fc.assert(
     fc.property(fc.array(span, { maxLength: 12 }), (spans) => {
       const { placed } = lanesOf(spans, 3);
       for (const a of placed) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { shareOf } from '../../../test/share';
 import { mostRows, overscan, rowWindow, scrollToRow } from './windowing';
@@ -20,14 +20,14 @@ describe('rowWindow', () => {
     expect(rowWindow({ ...list, scrollTop: 50_000, count: 0 })).toEqual({ first: 0, end: 0, offset: 0 });
   });
 
-  it('covers every pixel of the viewport and stays small', () => {
+  it('covers every pixel of the viewport and stays small', async () => {
     const viewports = fc.record({
       scrollTop: fc.integer({ min: 0, max: 3_000_000 }),
       height: fc.integer({ min: 0, max: 900 }),
       rowHeight: fc.integer({ min: 8, max: 60 }),
       count: fc.integer({ min: 0, max: 100_000 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(viewports, (viewport) => {
         const { first, end, offset } = rowWindow(viewport);
         const { height, rowHeight, count } = viewport;

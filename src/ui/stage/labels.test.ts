@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { runClock } from './flight-clock';
 import { areaOf, areTouching } from './flights';
@@ -57,10 +57,10 @@ it('lets a label sink until its answer leaves', () => {
   expect([labels.get(0).hiddenAt, labels.get(1).hiddenAt]).toEqual([105, 220]);
 });
 
-it('never shows more than three labels, or two that touch', () => {
+it('never shows more than three labels, or two that touch', async () => {
   const [x, time] = [fc.nat(600), fc.nat(150)];
   const message = fc.record({ from: x, to: x, y: fc.nat(150), sentAt: time, takes: time, weight: fc.nat(3) });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(message, { maxLength: 30, size: 'max' }), (messages) => {
       const candidates = messages.map((each, id) => candidate(id, { ...each, at: each.sentAt + each.takes + 1 }));
       const labels = [...chooseLabels(candidates, height).values()];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { voteStop } from './new-stops';
 import { pageStop } from './pdf-slides';
@@ -46,7 +46,7 @@ it('moves a vote whose slide was removed, which needs the old PDF', () => {
 
 it('shows the whole PDF if it has none of the shown pages', () => expect(replaced('F v', 'AB')).toBe('v?F A B'));
 
-it('loses no stop, and each either follows its page or has a doubt', () => {
+it('loses no stop, and each either follows its page or has a doubt', async () => {
   const letters = fc.shuffledSubarray([...'ABCDEFGHOO___'], { minLength: 1 });
   const cases = letters.chain((old) =>
     fc.tuple(fc.constant(old), letters, fc.shuffledSubarray([...old.keys()], { minLength: 1 }), fc.boolean()),
@@ -73,5 +73,5 @@ it('loses no stop, and each either follows its page or has a doubt', () => {
     }
     expect(commentsOf(withPdfReplaced(lecture, pdfOf(oldLetters), old).stops)).toEqual(commentsOf(stops));
   };
-  fc.assert(fc.property(cases, holds), { seed: 5, numRuns: 300 });
+  await fc.assert(fc.property(cases, holds), { seed: 5, numRuns: 300 });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { mapDelete, mapGet, mapSet } from '../../../engine/kernel/persistent-map';
 import { differingChildren } from './differing-children';
@@ -11,7 +11,7 @@ const after = (start, all) =>
     start,
   );
 
-it('finds the same children as a comparison of every name', () => {
+it('finds the same children as a comparison of every name', async () => {
   const property = fc.property(writes, writes, writes, (common, left, right) => {
     const start = after(null, common);
     const [a, b] = [after(start, left), after(start, right)];
@@ -19,5 +19,5 @@ it('finds the same children as a comparison of every name', () => {
       names.filter((name) => mapGet(a, name)?.mzxid !== mapGet(b, name)?.mzxid),
     );
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });

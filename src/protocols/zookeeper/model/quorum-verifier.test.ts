@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { shareOf } from '../../../../test/share';
 import { type ProcessId, processId } from '../../../engine/kernel/ids';
@@ -11,13 +11,13 @@ const sids = (...numbers: readonly number[]): readonly ProcessId[] => numbers.ma
 const configOf = (part: Partial<ZooKeeperConfig>): ZooKeeperConfig => ({ ...parsedConfig({ servers: 3 }), ...part });
 
 describe('a quorum of servers with equal weights', () => {
-  it('is more than half of the voters', () => {
+  it('is more than half of the voters', async () => {
     const property = fc.property(fc.integer({ min: 1, max: 9 }), fc.integer({ min: 0, max: 511 }), (size, chosen) => {
       const voters = sids(...Array.from({ length: size }, (_, i) => i + 1));
       const some = voters.filter((_, i) => (chosen >> i) & 1);
       expect(isQuorum(configOf({ voters }), some)).toBe(2 * some.length > size);
     });
-    fc.assert(property, { seed: 1 });
+    await fc.assert(property, { seed: 1 });
   });
 });
 
@@ -43,13 +43,13 @@ describe('a quorum of groups', () => {
     expect(isQuorum(onlyFirst, sids(1, 2))).toBe(true);
   });
 
-  it('shares a member with every other quorum', () => {
+  it('shares a member with every other quorum', async () => {
     const all = config.voters;
     const subset = (chosen: number): readonly ProcessId[] => all.filter((_, i) => (chosen >> i) & 1);
     const property = fc.property(fc.integer({ min: 0, max: 511 }), (chosen) => {
       const [some, rest] = [subset(chosen), subset(511 - chosen)];
       expect(isQuorum(config, some) && isQuorum(config, rest)).toBe(false);
     });
-    fc.assert(property, { seed: 2, numRuns: shareOf(512) });
+    await fc.assert(property, { seed: 2, numRuns: shareOf(512) });
   });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   counterOf,
@@ -18,7 +18,7 @@ const epochs = fc.integer({ min: 0, max: maxEpoch });
 const counters = fc.oneof(fc.integer({ min: 0, max: lastCounter }), fc.constantFrom(0, 1, lastCounter));
 
 describe('a zxid', () => {
-  it('has its epoch in the high 32 bits and its counter in the low 32 bits', () => {
+  it('has its epoch in the high 32 bits and its counter in the low 32 bits', async () => {
     const property = fc.property(epochs, counters, (epoch, counter) => {
       const zxid = zxidOf(epoch, counter);
       const exact = (BigInt(epoch) << 32n) | BigInt(counter);
@@ -27,23 +27,23 @@ describe('a zxid', () => {
       expect(hexZxid(zxid)).toBe(`0x${exact.toString(16)}`);
       expect(startsEpoch(zxid)).toBe(counter === 0);
     });
-    fc.assert(property, { seed: 1 });
+    await fc.assert(property, { seed: 1 });
   });
 
-  it('is ordered by epoch, then by counter', () => {
+  it('is ordered by epoch, then by counter', async () => {
     const property = fc.property(epochs, counters, epochs, counters, (e1, c1, e2, c2) => {
       expect(zxidOf(e1, c1) < zxidOf(e2, c2)).toBe(e1 < e2 || (e1 === e2 && c1 < c2));
     });
-    fc.assert(property, { seed: 2 });
+    await fc.assert(property, { seed: 2 });
   });
 
-  it('can be read from both of its text forms', () => {
+  it('can be read from both of its text forms', async () => {
     const property = fc.property(epochs, counters, (epoch, counter) => {
       const zxid = zxidOf(epoch, counter);
       expect(parseZxid(hexZxid(zxid))).toBe(zxid);
       expect(parseZxid(shortZxid(zxid))).toBe(zxid);
     });
-    fc.assert(property, { seed: 3 });
+    await fc.assert(property, { seed: 3 });
   });
 
   it('would enter the next epoch after the last counter, so a leader stops there', () => {

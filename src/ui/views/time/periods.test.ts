@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { instant } from '../../../engine/kernel/ids';
 import { at, vectorOf } from '../../../engine/kernel/vector';
@@ -19,10 +19,10 @@ const words = {
 };
 
 describe('the labels above the lanes', () => {
-  it('never touch the playhead or each other, and never repeat only the name of the one before', () => {
+  it('never touch the playhead or each other, and never repeat only the name of the one before', async () => {
     const starts = fc.uniqueArray(fc.integer({ min: 1, max: end }), { maxLength: 12 });
     const instants = fc.integer({ min: 0, max: end });
-    fc.assert(
+    await fc.assert(
       fc.property(starts, instants, instants, fc.constantFrom(...layouts), (starts, step, later, layout) => {
         const names = ['epoch 1', 'no row is locked', 'a vote'];
         const periods = vectorOf(

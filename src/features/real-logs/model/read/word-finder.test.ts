@@ -1,9 +1,9 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { wordFinder } from './word-finder';
 
 describe('the word finder', () => {
-  it('agrees with a regular expression', () => {
+  it('agrees with a regular expression', async () => {
     const words = ['abbabaab', 'bbbaabbba', 'aab ab\u65e5aaaaa', 'abbabaabbbba'];
     const wordsIn = wordFinder(words);
     const pattern = new RegExp(words.toSorted((a, b) => b.length - a.length).join('|'), 'g');
@@ -12,6 +12,6 @@ describe('the word finder', () => {
       const text = parts.join('');
       expect(wordsIn(text)).toEqual([...text.matchAll(pattern)].map(({ 0: word, index }) => ({ word, index })));
     });
-    fc.assert(agrees, { seed: 1, numRuns: 2000 });
+    await fc.assert(agrees, { seed: 1, numRuns: 2000 });
   });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { shareOf } from '../../../../../test/share';
 import { zxidOf } from '../zxid';
@@ -69,13 +69,13 @@ describe('reading', () => {
   });
 });
 
-it('counts the same bytes as an encoder', () => {
+it('counts the same bytes as an encoder', async () => {
   const unit = fc.integer({ min: 0, max: 0xffff }).map((code) => String.fromCharCode(code));
   const text = fc.oneof(fc.string({ unit, maxLength: 20 }), fc.string({ unit: 'binary', maxLength: 20 }));
   const property = fc.property(text, (sample) => {
     expect(utf8Length(sample)).toBe(new TextEncoder().encode(sample).length);
   });
-  fc.assert(property, { seed: 4, numRuns: shareOf(2000) });
+  await fc.assert(property, { seed: 4, numRuns: shareOf(2000) });
 });
 
 /** Only a few paths, so that most writes find an existing znode, parent or child. */
@@ -180,17 +180,17 @@ const byPath = (tree: DataTree) => Object.fromEntries(Array.from(nodes(tree), (z
 const applyAll = (tree: DataTree, txns: readonly Txn[]): DataTree => txns.reduce(applyTxn, tree);
 
 describe('random histories', () => {
-  it('give the same tree as a plain table of all paths', () => {
+  it('give the same tree as a plain table of all paths', async () => {
     const property = fc.property(history, (txns) => {
       const tree = applyAll(emptyTree, txns);
       expect(byPath(tree)).toEqual(shown(twinOf(txns)));
       expect(nodeCount(tree)).toBe(paths(tree).length);
     });
-    fc.assert(property, { seed: 5, numRuns: shareOf(300) });
+    await fc.assert(property, { seed: 5, numRuns: shareOf(300) });
   });
 
   // A server loads a snapshot and then replays a log that can start long before the snapshot.
-  it('give the same tree if a server replays a part that its snapshot contains', () => {
+  it('give the same tree if a server replays a part that its snapshot contains', async () => {
     const property = fc.property(history, fc.nat(), fc.nat(), (txns, first, second) => {
       const [from, to] = [first % (txns.length + 1), second % (txns.length + 1)].sort((a, b) => a - b);
       const snapshot = applyAll(emptyTree, txns.slice(0, to));
@@ -198,10 +198,10 @@ describe('random histories', () => {
       expect(byPath(replayed)).toEqual(byPath(straight));
       expect(nodeCount(replayed)).toBe(nodeCount(straight));
     });
-    fc.assert(property, { seed: 6, numRuns: shareOf(500) });
+    await fc.assert(property, { seed: 6, numRuns: shareOf(500) });
   });
 
-  it('do not change earlier versions of the tree', () => {
+  it('do not change earlier versions of the tree', async () => {
     const property = fc.property(history, (txns) => {
       const versions: { readonly tree: DataTree; readonly text: string }[] = [];
       let tree = emptyTree;
@@ -211,7 +211,7 @@ describe('random histories', () => {
       }
       for (const version of versions) expect(JSON.stringify(version.tree)).toBe(version.text);
     });
-    fc.assert(property, { seed: 7, numRuns: shareOf(50) });
+    await fc.assert(property, { seed: 7, numRuns: shareOf(50) });
   });
 });
 

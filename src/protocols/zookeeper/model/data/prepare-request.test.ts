@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { shareOf } from '../../../../../test/share';
 import { zxidOf } from '../zxid';
@@ -146,7 +146,7 @@ function txnsOf(requests: readonly WriteRequest[], behind: readonly number[]) {
   return { bodies, outstanding: settle(outstanding, zxidOf(1, requests.length)) };
 }
 
-it('makes the same transactions even if the tree is far behind', () => {
+it('makes the same transactions even if the tree is far behind', async () => {
   const requests = fc.array(someRequest, { maxLength: 60 });
   const behind = fc.array(fc.nat({ max: 12 }), { minLength: 1, maxLength: 10 });
   const property = fc.property(requests, behind, (list, lags) => {
@@ -154,5 +154,5 @@ it('makes the same transactions even if the tree is far behind', () => {
     expect(lagging.bodies).toEqual(txnsOf(list, [0]).bodies);
     expect(lagging.outstanding).toEqual(emptyOutstanding);
   });
-  fc.assert(property, { seed: 8, numRuns: shareOf(1000) });
+  await fc.assert(property, { seed: 8, numRuns: shareOf(1000) });
 });

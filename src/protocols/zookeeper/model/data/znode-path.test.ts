@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { shareOf } from '../../../../../test/share';
 import { childPath, hasParentPath, isSpecialPath, namesOnPath, parentPath, pathProblem, znodeName } from './znode-path';
@@ -49,7 +49,7 @@ describe('what is wrong with a path', () => {
     expect(pathProblem(path)).toEqual({ kind, at });
   });
 
-  it('is an empty name, a dot, two dots or a forbidden character', () => {
+  it('is an empty name, a dot, two dots or a forbidden character', async () => {
     const name = fc.oneof(
       fc.constantFrom('', '../protocol', '..', '...', 'a', 'a.', '.a'),
       fc.string({ unit: fc.integer({ max: 0xffff }).map((code) => String.fromCharCode(code)), maxLength: 3 }),
@@ -67,7 +67,7 @@ describe('what is wrong with a path', () => {
           .every((part) => good.test(part));
       expect(pathProblem(path) === null).toBe(isGood);
     });
-    fc.assert(property, { seed: 3, numRuns: shareOf(2000) });
+    await fc.assert(property, { seed: 3, numRuns: shareOf(2000) });
   });
 });
 
