@@ -20,9 +20,19 @@ export async function violationsIn(page: Page, { part = 'html', rules }: Looked 
     async ([selector, runOnly]) => {
       const { axe: inPage } = window as unknown as { axe: typeof axe };
       // The other results of axe take most of its time.
-      const { violations } = await inPage.run(selector, { resultTypes: ['violations'], preload: false, ...runOnly });
+      const { violations } = await inPage.run(selector, {
+        resultTypes: ['violations'],
+        preload: false,
+        elementRef: true,
+        ...runOnly,
+      });
+      // A card or znode rewords its drawing for a screen reader. The guide lists that under WCAG 2.5.3.
+      const isKnown = (id, element) =>
+        id === 'label-content-name-mismatch' && element.matches('[data-process], [data-znode]');
       return violations.flatMap(({ id, nodes }) =>
-        nodes.map(({ html, failureSummary }) => `${id}: ${html.slice(0, 200)} ${failureSummary}`),
+        nodes
+          .filter(({ element }) => !isKnown(id, element))
+          .map(({ html, failureSummary }) => `${id}: ${html.slice(0, 200)} ${failureSummary}`),
       );
     },
     [part, rules ? { runOnly: rules } : {}] as const,
