@@ -31,8 +31,7 @@ export interface Audit {
 }
 
 export type Judged =
-  | { readonly ok: true; readonly report: LighthouseReport }
-  | { readonly ok: false; readonly problem: string };
+  { readonly ok: true; readonly report: LighthouseReport } | { readonly ok: false; readonly problem: string };
 
 /** Runs Lighthouse on a page, or says why that failed. `folder` is for its report. */
 export async function judge(address: string, device: Device, folder: string): Promise<Judged> {

@@ -23,6 +23,7 @@ async function wordsOf(page: Page): Promise<string> {
     const names = named.flatMap((element) =>
       ['aria-label', 'title', 'placeholder'].map((name) => element.getAttribute(name) ?? ''),
     );
+    // biome-ignore lint/performance/useDomNodeTextContent: only the visible words count
     return `${document.body.innerText}\n${names.join('\n')}`;
   });
 }

@@ -28,7 +28,7 @@ export const wordFaults = (page: Page, part = ':modal'): Promise<string[]> =>
 
     /** The boxes that clip an element, from the inside out. */
     function* clipsOf(element) {
-      for (let [box, position] = [element, 'static']; box !== document.body && position !== 'fixed'; ) {
+      for (let [box, position] = [element, 'static']; box !== document.body && position !== 'fixed';) {
         const style = getComputedStyle(box);
         const isSkipped = style.display === 'contents' || (position === 'absolute' && style.position === 'static');
         if (!isSkipped && style.display !== 'inline') yield { box, style, edges: box.getBoundingClientRect() };

@@ -29,7 +29,7 @@ export async function phoneRequests(dist: string): Promise<readonly string[]> {
     await phone.goto(link ?? '');
     for (const key of ['PageDown', 'End']) await projector.keyboard.press(key);
     await phone.getByTestId('stop-picture').waitFor();
-    for (let seen = 0; seen < paths.size; ) {
+    for (let seen = 0; seen < paths.size;) {
       seen = paths.size;
       await phone.waitForTimeout(2000);
     }

@@ -9,6 +9,7 @@ import { courseOf } from './course';
 export function stopViewsOver(main: PageStore): StopViews {
   const course = courseOf(main);
   return {
+    // biome-ignore lint/correctness/noComponentHookFactories: made once, when its code loads
     Stop: (props) => (
       <CourseContext value={course}>
         <HomeworkStop {...props} />

@@ -13,6 +13,7 @@ import { takeText } from './typed-ahead';
 /** The search, also for the questions about the current run. */
 export function searchOver(page: PageStore, earlier: FindPageProps['earlier']): () => JSX.Element {
   const ports = { earlier, loadIndexFiles, typed: takeText, loadRun: (id: string) => loadRun(page, id) };
+  // biome-ignore lint/correctness/noComponentHookFactories: made once, when its code loads
   return function Search() {
     // The list stays until that of another language has loaded.
     const listing = use(lateListing(useDeferredValue(usePage(({ language }) => language))));

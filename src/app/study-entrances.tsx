@@ -6,6 +6,7 @@ import type { RouteTo } from '../state/page/route';
 import { WaitingScreen } from '../ui/screen/waiting-screen';
 
 export function resumeOver(page: PageStore): ComponentType<RouteTo<'resume'>> {
+  // biome-ignore lint/correctness/noComponentHookFactories: made once, when its code loads
   return function Resume({ last }) {
     useEffect(() => resume(browserStudyStore(page), last), [last]);
     return <WaitingScreen />;
@@ -17,6 +18,7 @@ export async function assignmentOver(page: PageStore): Promise<ComponentType<Rou
     import('./study').then(({ loadStudy }) => loadStudy(page)),
     import('../features/practice/ui/linked-assignment'),
   ]);
+  // biome-ignore lint/correctness/noComponentHookFactories: made once, when its code loads
   return function Assignment({ link }) {
     useEffect(() => void openLinkedAssignment(study, link), [link]);
     return <WaitingScreen />;

@@ -14,6 +14,7 @@ export async function tableOver(page: PageStore): Promise<ComponentType<RouteTo<
   // The table of costs lists the experiments.
   const [registry] = await Promise.all([loadProtocols(page), loadExperimentTexts(page.getState().language)]);
   const overviews = await loadOverviews(registry);
+  // biome-ignore lint/correctness/noComponentHookFactories: made once, when its code loads
   return function Table(route) {
     const t = useWords();
     const table = overviews.find(({ address }) => address === addressOf(route));

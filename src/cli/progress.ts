@@ -16,7 +16,7 @@ export function showProgress(id: string, values: Sentence['values'] = {}): void 
 
 /** Does work that yields its share from 0 to 1. The text gets that share as `percent`. */
 export function finishWithProgress<T>(id: string, work: Iterator<number, T>): T {
-  for (let share = 0; ; ) {
+  for (let share = 0; ;) {
     showProgress(id, { percent: Math.floor(100 * share) });
     const { done, value } = work.next();
     if (done) return value;

@@ -149,6 +149,7 @@ it.each([1, 2, 3, 4, 5, 6, 7, 8])(
   },
 );
 
+// biome-ignore lint/correctness/usePlaywrightValidDescribeCallback: Vitest awaits it
 describe('a lecture with two votes at a crash point, and one after it', async () => {
   const { moment, fault, headline, atFault, atEnd } = await added(idleCluster('raft', { size: 5 }), 'majority');
   const performed = (lecture) => must(performLecture(lecture, lessonLibrary));

@@ -18,6 +18,7 @@ export function skyOf(state: PlayerState, measures: Measures, restsAt?: number, 
   const places = placesIn(world, entry.story, measures);
   const [clock, end, size] = [createClockSelector()(state), currentTrace(state).head.world, sizesOf(measures).message];
   let sky: Sky;
+  // biome-ignore lint/correctness/noComponentHookFactories: the test renders it once
   function Stage() {
     const row = useRow(world, places, run.telling.lanes, measures);
     sky = useSky({ world, run, clock, row, places, entry, chosen: -1, measures, end, restsAt, size });

@@ -34,7 +34,7 @@ function visit(source, explainsEveryStep) {
   /** Lets time pass until the cluster rests or loops, and returns what the page has said. */
   const watch = async () => {
     const said = [];
-    for (let since = wallMs; wallMs < since + longestSentenceMs; ) {
+    for (let since = wallMs; wallMs < since + longestSentenceMs;) {
       wallMs += frameMs;
       clock.frame(wallMs);
       // After its story, the cluster goes on in a microtask.

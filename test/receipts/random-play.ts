@@ -49,7 +49,7 @@ export function randomPlay(setup: string, seed: number, extras: readonly string[
   const settle = (): void => {
     if (world().hand) run(40);
     const next = () => stepOrStop(pasts.at(-1), entry, crashPointRules(pasts.at(-1)));
-    for (let longer = next(); typeof longer !== 'string' && add(longer); ) longer = next();
+    for (let longer = next(); typeof longer !== 'string' && add(longer);) longer = next();
   };
   const write = (fallback: string): void => {
     const id = world().requests.length;

@@ -33,7 +33,7 @@ export function playerOver(
 /** The sentences from here on, until a move changes nothing. */
 function visited(player: PlayerStore, move: () => void): readonly unknown[] {
   const seen = [currentScene(player.getState())];
-  for (let before = -1; before !== player.getState().playhead; ) {
+  for (let before = -1; before !== player.getState().playhead;) {
     before = player.getState().playhead;
     move();
     seen.push(currentScene(player.getState()));

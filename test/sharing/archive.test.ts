@@ -49,6 +49,7 @@ describe('the archive of scenarios', () => {
   });
 });
 
+// biome-ignore lint/correctness/usePlaywrightValidDescribeCallback: Vitest awaits it
 describe('a link to a scenario that has changed since', async () => {
   const before = scenarios.find(({ id }) => id === 'main-job');
   const then = { entries, scenarios: [before] };

@@ -22,6 +22,7 @@ import { useWatching } from './use-watching';
 /** The screen of the experiments. */
 export async function experimentOver(page: PageStore): Promise<ComponentType<RouteTo<'experiment'>>> {
   await loadExperimentTexts(page.getState().language);
+  // biome-ignore lint/correctness/noComponentHookFactories: made once, when its code loads
   return function Experiment(route) {
     const t = useWords();
     const spec = specAt(route);

@@ -15,8 +15,7 @@ export interface Packing {
 
 /** A source that is known to open, or the refusal. `notes` go to standard error. */
 export type Packed =
-  | (Content & Pick<Answer, 'otherInputs'> & { readonly title: string; readonly notes?: readonly string[] })
-  | Answer;
+  (Content & Pick<Answer, 'otherInputs'> & { readonly title: string; readonly notes?: readonly string[] }) | Answer;
 
 export const refuseSource = ({ file, words }: Packing, problem: Sentence | string): Answer => ({
   status: 2,

@@ -67,7 +67,7 @@ function* partsOf(json: string): Generator<string> {
   let [depth, from] = [0, 1];
   for (let at = 0; at < json.length; at++) {
     const sign = json[at];
-    if (sign === '"') for (at++; json[at] !== '"'; ) at += json[at] === '\\' ? 2 : 1;
+    if (sign === '"') for (at++; json[at] !== '"';) at += json[at] === '\\' ? 2 : 1;
     else if (sign === '[' || sign === '{') depth++;
     else if (sign === ']' || sign === '}' ? --depth === 0 : depth === 1 && (sign === ',' || sign === ':')) {
       const part = json.slice(from, at).trim();

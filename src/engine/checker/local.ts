@@ -264,7 +264,7 @@ export function toTheEnd(cast: Cast, body: Body, stimulus: Stimulus): readonly B
 export function cutShort(cast: Cast, body: Body, stimulus: Stimulus): readonly (readonly Beat[])[] {
   const cuts: (readonly Beat[])[] = [];
   const reached = new Set<string>();
-  for (const open = [[beat(cast, body, stimulus)]]; open.length > 0; ) {
+  for (const open = [[beat(cast, body, stimulus)]]; open.length > 0;) {
     const beats = open.shift() as readonly Beat[];
     const { after } = beats[beats.length - 1] as Beat;
     const next = ownSteps(cast, after);

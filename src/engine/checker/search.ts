@@ -81,7 +81,7 @@ export function* search(space: Space, limits: Limits): Searching<Result> {
   seen.add(row, 0, 0);
   let what = space.found();
   let sliceStart = 0;
-  for (let levelEnd = 1; what === null && seen.taken < seen.size; ) {
+  for (let levelEnd = 1; what === null && seen.taken < seen.size;) {
     if (seen.taken === levelEnd) [tally.depth, levelEnd] = [tally.depth + 1, seen.size];
     if (seen.size >= limits.states) tally.stoppedBy = 'states';
     else if (

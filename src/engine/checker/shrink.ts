@@ -54,11 +54,11 @@ function shrunk(first: Script, played: Performance): readonly [Script, Performan
     [script, best] = [next, shorter];
     return true;
   };
-  for (let hasShrunk = true; hasShrunk; ) {
+  for (let hasShrunk = true; hasShrunk;) {
     const before = best;
     // Large groups first: most delays are not needed, and some can only go together.
     for (let size = best.delays.size; size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2))
-      for (let from = 0; from < best.delays.size; ) {
+      for (let from = 0; from < best.delays.size;) {
         const strict = new Set([...best.delays.keys()].toSpliced(from, size));
         if (!tries({ strict })) from += size;
       }

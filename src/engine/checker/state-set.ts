@@ -52,7 +52,7 @@ export class StateSet {
   /** The moves from the start to a situation. */
   movesTo(state: number): number[] {
     const moves: number[] = [];
-    for (let at = state; at > 0; ) {
+    for (let at = state; at > 0;) {
       const [chunk, place] = [at >>> chunkBits, at & (chunkLength - 1)];
       moves.push(this.#moves[chunk]?.[place] as number);
       at = this.#parents[chunk]?.[place] as number;

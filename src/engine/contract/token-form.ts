@@ -3,14 +3,4 @@
  * `yes` and `no` are all other answers.
  */
 export type TokenForm =
-  | 'vote'
-  | 'veto'
-  | 'ballot'
-  | 'entry'
-  | 'yes'
-  | 'no'
-  | 'question'
-  | 'notice'
-  | 'request'
-  | 'truncate'
-  | 'snapshot';
+  'vote' | 'veto' | 'ballot' | 'entry' | 'yes' | 'no' | 'question' | 'notice' | 'request' | 'truncate' | 'snapshot';

@@ -17,8 +17,7 @@ export interface GoalContext {
 }
 
 export type ReadWanted =
-  | { readonly ok: true; readonly wanted: readonly Wanted[] }
-  | { readonly ok: false; readonly mistake: string };
+  { readonly ok: true; readonly wanted: readonly Wanted[] } | { readonly ok: false; readonly mistake: string };
 
 /** Reads goals in the words of `expect`, or says what is wrong with the first that is none. */
 export function readWanted(texts: readonly string[], { entry, model, setup }: GoalContext, t: Translate): ReadWanted {

@@ -26,7 +26,7 @@ const keysOf = (operations: readonly Operation[]): readonly (readonly Operation[
  */
 function orderByKeys(keys: readonly (readonly Operation[])[], budget: Budget): Ordering {
   const groupOf = new Map<Order, readonly Operation[]>();
-  for (let groups = keys; ; ) {
+  for (let groups = keys; ;) {
     for (const group of groups) {
       const found = firstOrder([group], budget);
       if (!found.holds) return found;

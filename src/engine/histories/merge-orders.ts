@@ -4,8 +4,7 @@ export type Order = readonly Operation[];
 
 /** `stuck` has at least two orders. Each waits for an operation in one of the others. */
 export type Merged =
-  | { readonly ok: true; readonly order: Order }
-  | { readonly ok: false; readonly stuck: readonly Order[] };
+  { readonly ok: true; readonly order: Order } | { readonly ok: false; readonly stuck: readonly Order[] };
 
 /** The operations that take effect at one instant, by the order that they come from. */
 type Instant = Map<Order, Operation[]>;

@@ -45,8 +45,7 @@ export interface Rule {
 
 /** A report in a bug tracker, such as ZOOKEEPER-4394, or a famous trap with the id of the text for its name. */
 export type Bug =
-  | { readonly tracker: string; readonly number: number }
-  | { readonly name: string; readonly textId: string };
+  { readonly tracker: string; readonly number: number } | { readonly name: string; readonly textId: string };
 
 export type ProcessEvent<P extends ProtocolTypes> =
   | MessageEvent<P['message']>

@@ -98,7 +98,7 @@ export function take<T>(vector: Vector<T>, length: number): Vector<T> {
 
 /** Iterates over the elements from position `from` up to, but not including, `to`. */
 export function* slice<T>(vector: Vector<T>, from = 0, to: number = vector.length): Generator<T> {
-  for (let index = Math.max(0, from); index < Math.min(to, vector.length); ) {
+  for (let index = Math.max(0, from); index < Math.min(to, vector.length);) {
     // Find each leaf only once. With `at`, a loop over a long run would search the trie for every step.
     const elements = leaf(vector, index);
     for (let i = index & mask; i < elements.length && index < to; i++, index++) yield elements[i] as T;

@@ -41,13 +41,11 @@ export const readerFor = <P extends ProtocolTypes>(
 
 /** The content of a line, or its mistake. */
 export type ReadText<T> =
-  | { readonly ok: true; readonly value: T }
-  | { readonly ok: false; readonly problem: Diagnostic };
+  { readonly ok: true; readonly value: T } | { readonly ok: false; readonly problem: Diagnostic };
 
 /** A command, null for an empty line, or a mistake. */
 export type ReadLine<P extends ProtocolTypes> =
-  | { readonly ok: true; readonly command: Command<P> | null }
-  | { readonly ok: false; readonly problem: Diagnostic };
+  { readonly ok: true; readonly command: Command<P> | null } | { readonly ok: false; readonly problem: Diagnostic };
 
 export function readLine<P extends ProtocolTypes>(
   reader: Reader<P>,

@@ -35,8 +35,7 @@ export interface Script<P extends ProtocolTypes> {
   readonly warnings: readonly Diagnostic[];
 }
 export type ReadScript<P extends ProtocolTypes> =
-  | { readonly ok: true; readonly script: Script<P> }
-  | { readonly ok: false; readonly problems: readonly Diagnostic[] };
+  { readonly ok: true; readonly script: Script<P> } | { readonly ok: false; readonly problems: readonly Diagnostic[] };
 
 /** A scenario split into front matter and commands. `file` is its name in error messages. */
 export interface CutSource {

@@ -4,8 +4,7 @@ import { deflateSync, Inflate } from 'fflate';
 export const deflate = (text: string): Uint8Array => deflateSync(new TextEncoder().encode(text));
 
 export type Inflated =
-  | { readonly ok: true; readonly text: string }
-  | { readonly ok: false; readonly reason: 'damaged' | 'tooLong' };
+  { readonly ok: true; readonly text: string } | { readonly ok: false; readonly reason: 'damaged' | 'tooLong' };
 
 /** This many bytes expand to at most a megabyte. */
 const partLength = 1000;

@@ -39,8 +39,7 @@ export const enveloped = <T extends EmbedReport | EmbedRequest>(content: T): Env
 });
 
 export type ReadRequest =
-  | { readonly ok: true; readonly request: EmbedRequest }
-  | { readonly ok: false; readonly problem: Sentence };
+  { readonly ok: true; readonly request: EmbedRequest } | { readonly ok: false; readonly problem: Sentence };
 
 const ensemble = v.literal(embedVersion);
 const whole = v.pipe(v.number(), v.safeInteger());

@@ -23,8 +23,7 @@ export interface Embed {
 const usualPanels: readonly EmbedPanel[] = ['stage', 'tape'];
 
 export type ReadEmbed =
-  | { readonly ok: true; readonly embed: Embed | null }
-  | { readonly ok: false; readonly problems: readonly Sentence[] };
+  { readonly ok: true; readonly embed: Embed | null } | { readonly ok: false; readonly problems: readonly Sentence[] };
 
 type Theme = 'light' | 'dark' | 'system';
 const themes: { readonly [T in Theme]: T } = { light: 'light', dark: 'dark', system: 'system' };

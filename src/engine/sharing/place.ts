@@ -56,8 +56,7 @@ const checkOf = (scenario: string, run: string, { step, later }: Pick<Place, 'st
   crc32(`${scenario} ${run} ${step} ${later}`);
 
 export type ReadPlace =
-  | { readonly ok: true; readonly place: Place }
-  | { readonly ok: false; readonly problem: Sentence };
+  { readonly ok: true; readonly place: Place } | { readonly ok: false; readonly problem: Sentence };
 
 const number = (least: number, most: number) =>
   v.pipe(v.string(), v.regex(/^\d{1,15}$/), v.transform(Number), v.minValue(least), v.maxValue(most));

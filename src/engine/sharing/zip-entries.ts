@@ -102,7 +102,7 @@ export async function unpackEntry(
     if (length < wanted) bytes.set(part.subarray(0, wanted - length), length);
     length += part.length;
   });
-  for (let at = 0; at < packed.length && length < wanted; ) {
+  for (let at = 0; at < packed.length && length < wanted;) {
     const end = at + Math.min(partLengths.first + at, partLengths.longest);
     stream.push(packed.subarray(at, end), end >= entry.packedSize);
     at = end;

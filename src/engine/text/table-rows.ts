@@ -50,7 +50,7 @@ function* rowsWith(text: string, delimiter: string): Generator<TableRow> {
     cellEnd.lastIndex = from;
     return cellEnd.exec(text)?.index ?? text.length;
   };
-  for (let at = 0, line = 1; at < text.length; ) {
+  for (let at = 0, line = 1; at < text.length;) {
     emptyRows.lastIndex = at;
     const skipped = emptyRows.exec(text)?.[0] ?? '';
     line += breaksIn(skipped);

@@ -26,8 +26,7 @@ export interface Difference {
 }
 
 export type Result<T> =
-  | { readonly ok: true; readonly value: T }
-  | { readonly ok: false; readonly problem: TraceProblem };
+  { readonly ok: true; readonly value: T } | { readonly ok: false; readonly problem: TraceProblem };
 
 export const fine = <T>(value: T): Result<T> => ({ ok: true, value });
 

@@ -20,6 +20,4 @@ export type Result =
 export type Report = Result | { readonly type: 'progress'; readonly progress: ExamProgress };
 
 export type WorkerMessage =
-  | Report
-  | { readonly type: 'calls'; readonly input: string | null }
-  | { readonly type: 'returned' };
+  Report | { readonly type: 'calls'; readonly input: string | null } | { readonly type: 'returned' };

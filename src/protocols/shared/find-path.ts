@@ -28,7 +28,7 @@ export function findPath<State>(search: PathSearch<State>): PathResult<State> {
   const lowestRounds = new Map<string, number>([[search.keyOf(search.start), search.roundOf(search.start)]]);
   const waiting: Visit<State>[] = [{ state: search.start, parent: null }];
   const visited: State[] = [];
-  for (let generated = 0; generated <= search.budget; ) {
+  for (let generated = 0; generated <= search.budget;) {
     const visit = isDepthFirst ? waiting.pop() : waiting[visited.length];
     if (visit === undefined) return { type: 'exhausted', visited };
     if (search.isGoal(visit.state)) return { type: 'found', path: pathTo(visit) };

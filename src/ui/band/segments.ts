@@ -1,6 +1,6 @@
 import type { Era } from '../../engine/contract/story';
 import type { Translate } from '../../engine/i18n/translator';
-import type { Instant } from '../../engine/kernel/ids';
+import { type Instant, instant } from '../../engine/kernel/ids';
 import type { Sentence } from '../../engine/kernel/sentence';
 import { at, lowerBound } from '../../engine/kernel/vector';
 import { lengthOf, secondAt } from '../../engine/story/reading';
@@ -28,7 +28,7 @@ export function segmentsOf({ chapters, reading, telling }: ToldRun, lastSeen: nu
     const [first, middle, next] = [scenes[0], scenes[Math.floor((scenes.length - 1) / 2)], chapters[i + 1]?.scenes[0]];
     if (first === undefined || middle === undefined || seen === undefined) return [];
     const to = next === undefined ? lengthOf(reading) : secondAt(reading, next.at);
-    const era = i > reached ? null : eraAt(telling.lanes, middle.at < seen.at ? middle.at : seen.at);
+    const era = i > reached ? null : eraAt(telling.lanes, instant(Math.min(middle.at, seen.at)));
     return { title, start: first.at, from: secondAt(reading, first.at), to, era };
   });
 }

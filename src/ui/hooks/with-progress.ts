@@ -15,7 +15,7 @@ export async function withProgress<T>(
   work: Iterator<number, T>,
   openView: (cancel: () => void) => ProgressView,
 ): Promise<T | null> {
-  for (const end = performance.now() + quietMs; performance.now() < end; ) {
+  for (const end = performance.now() + quietMs; performance.now() < end;) {
     const { done, value } = work.next();
     if (done) return value;
   }

@@ -5,8 +5,7 @@ export type Quorum = Tally['quorums'][number];
 
 /** A place in a quorum: a process that counts, an answer on its way, an empty place, or one that no process can take now. */
 export type QuorumPlace =
-  | { readonly type: 'counted' | 'coming'; readonly id: ProcessId }
-  | { readonly type: 'empty' | 'impossible' };
+  { readonly type: 'counted' | 'coming'; readonly id: ProcessId } | { readonly type: 'empty' | 'impossible' };
 
 export interface Places {
   /** As many as are needed. */

@@ -57,7 +57,7 @@ function callsIn(row: Row): readonly RowCall[] | Problem {
     const isSibling = usual !== null && client !== undefined && patternOf(usual[0]) === patternOf(client);
     return isSibling && shortCallAt(text, next(at + usual[0].length)) !== null ? usual : null;
   };
-  for (let at = next(0); at < text.length; ) {
+  for (let at = next(0); at < text.length;) {
     const call = shortCallAt(text, at);
     if (call === null) {
       const label = match(name, at) ?? bareNameAt(at);

@@ -7,15 +7,7 @@ export type EraPaint = (typeof eraPaints)[number] | 'vote';
  * `background` hides what is behind a label, `dim` is for minor text, `line` for lanes and needless messages, and `shade` fills a mark.
  */
 export type Paint =
-  | 'background'
-  | 'ink'
-  | 'dim'
-  | 'line'
-  | 'shade'
-  | 'bad'
-  | 'highlight'
-  | EraPaint
-  | `${EraPaint}Soft`;
+  'background' | 'ink' | 'dim' | 'line' | 'shade' | 'bad' | 'highlight' | EraPaint | `${EraPaint}Soft`;
 
 /** In pixels, for text of `fontSize`. A larger drawing scales all of them. */
 export const sizes = { fontSize: 13, smallFontSize: 12, rowHeight: 26, namesHeight: 24, leastLanePitch: 34 } as const;

@@ -29,6 +29,7 @@ it('leads on from a moment at which the second run has no step', () => {
   pair.stopApart(missed, missed);
   // Without a browser, React reads the initial state of a store.
   for (const run of pair.runs) run.getInitialState = run.getState;
+  // biome-ignore lint/correctness/noComponentHookFactories: the test renders it once
   const Next = () => useDifferences(pair).next?.kind;
   expect(markupIn(page, <Next />)).toBe('harm');
 });

@@ -29,9 +29,7 @@ export interface LessonOffer {
 
 /** One question, several, or those of a lesson. */
 export type Practised =
-  | { readonly question: string }
-  | { readonly questions: readonly string[] }
-  | { readonly lesson: string };
+  { readonly question: string } | { readonly questions: readonly string[] } | { readonly lesson: string };
 
 export interface LinkText {
   readonly id: string;

@@ -29,7 +29,7 @@ const named = (chunks: readonly Chunk[], names: string): readonly Bytes[] =>
 
 function stripPng(file: Bytes): Stripped {
   const chunks: Chunk[] = [];
-  for (let at = 8; at + 12 <= file.length && chunks.at(-1)?.name !== 'IEND'; ) {
+  for (let at = 8; at + 12 <= file.length && chunks.at(-1)?.name !== 'IEND';) {
     const end = at + 12 + viewOf(file).getUint32(at);
     chunks.push({ name: textAt(file, at + 4, 4), bytes: file.subarray(at, end) });
     at = end;
@@ -46,7 +46,7 @@ const exifAndXmpFlags = 0b1100;
 
 function stripWebp(file: Bytes): Stripped {
   const chunks: Chunk[] = [];
-  for (let at = 12; at + 8 <= file.length; ) {
+  for (let at = 12; at + 8 <= file.length;) {
     const size = viewOf(file).getUint32(at + 4, true);
     const end = at + 8 + size + (size % 2);
     chunks.push({ name: textAt(file, at, 4).trim(), bytes: file.slice(at, end) });

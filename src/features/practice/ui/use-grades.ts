@@ -5,8 +5,7 @@ import type { Library } from '../model/task';
 
 /** `grades` is null if this version can no longer ask one of the tasks. */
 type Grading =
-  | { readonly isBusy: true; readonly share: number }
-  | { readonly isBusy: false; readonly grades: Grades | null };
+  { readonly isBusy: true; readonly share: number } | { readonly isBusy: false; readonly grades: Grades | null };
 
 /** Grades in parts, because each answer to a goal is a run. After a stop, it goes on where it was. */
 export function useGrades(sitting: Sitting, library: Library, isStopped: boolean): Grading {

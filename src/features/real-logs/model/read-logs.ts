@@ -12,8 +12,7 @@ import { shared } from './sentences';
 import type { Event, System } from './system';
 
 export type ReadLogs =
-  | { readonly ok: true; readonly report: Report }
-  | { readonly ok: false; readonly problem: Sentence };
+  { readonly ok: true; readonly report: Report } | { readonly ok: false; readonly problem: Sentence };
 
 /** Reads the logs of one cluster, and says what happened. If they are from two products, the one with more events counts. */
 export async function readLogs(files: readonly LogFile[], systems: readonly System[]): Promise<ReadLogs> {

@@ -7,5 +7,4 @@ export type GifOrder =
 
 /** The worker answers each frame, so that the page does not send too many at once. */
 export type GifAnswer =
-  | { readonly type: 'taken' }
-  | { readonly type: 'finished'; readonly bytes: Uint8Array<ArrayBuffer> };
+  { readonly type: 'taken' } | { readonly type: 'finished'; readonly bytes: Uint8Array<ArrayBuffer> };

@@ -6,8 +6,7 @@ import type { TypedText } from '../../../ui/saving/typed-text';
 
 /** A link, or the reason why there is none. */
 export type MadeLink =
-  | ({ readonly ok: true; readonly link: string } & LinkFacts)
-  | { readonly ok: false; readonly problem: Sentence };
+  ({ readonly ok: true; readonly link: string } & LinkFacts) | { readonly ok: false; readonly problem: Sentence };
 
 /** `isLong`: some programs cut this link off. `isShipped`: the page has its scenario. `isName`: it does not contain the run. */
 type LinkFacts = Readonly<Record<'isLong' | 'isShipped' | 'isName', boolean>>;

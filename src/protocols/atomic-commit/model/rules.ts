@@ -83,10 +83,7 @@ const decisionsOfThreePhase = {
 const safety = { ...safetyOfBoth, ...safetyOfTwoPhase, ...safetyOfThreePhase };
 export type SafetyRule = keyof typeof safety;
 export type CommitRule =
-  | SafetyRule
-  | keyof typeof decisionsOfBoth
-  | keyof typeof decisionsOfTwoPhase
-  | keyof typeof decisionsOfThreePhase;
+  SafetyRule | keyof typeof decisionsOfBoth | keyof typeof decisionsOfTwoPhase | keyof typeof decisionsOfThreePhase;
 
 export const rulesOfTwoPhase = rulesOf(
   { ...safetyOfBoth, ...safetyOfTwoPhase },

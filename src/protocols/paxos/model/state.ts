@@ -96,8 +96,7 @@ export interface PaxosSnapshot {
 
 /** With `ballot`, the next ballot of the proposer is at least that one. It still takes only its own, and none twice. */
 export type PaxosRequest =
-  | { readonly type: 'propose'; readonly value: string; readonly ballot?: number }
-  | { readonly type: 'read' };
+  { readonly type: 'propose'; readonly value: string; readonly ballot?: number } | { readonly type: 'read' };
 export interface PaxosResult {
   readonly error: 'NOTAPROPOSER' | 'NOTALEARNER' | null;
   readonly value: string | null;

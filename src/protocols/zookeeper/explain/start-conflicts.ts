@@ -39,7 +39,7 @@ const isNoBetter = (disk: Stable, epoch: number, zxid: Zxid): boolean =>
 
 function epochsOn(server: ProcessSetup<ZooKeeper>): readonly Begun[] {
   const found: Begun[] = [];
-  for (let epoch: number = server.stable.currentEpoch; epoch > 0; ) {
+  for (let epoch: number = server.stable.currentEpoch; epoch > 0;) {
     const base = baseOf(server.stable, epoch);
     found.push({ server, epoch, base, hasServed: base !== endOf(server.stable) });
     epoch = epochOf(base);

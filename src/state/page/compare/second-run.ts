@@ -20,8 +20,7 @@ export interface Workshop {
   readonly clock: Clock;
 }
 export type Made =
-  | { readonly ok: true; readonly run: PlayerStore }
-  | { readonly ok: false; readonly problem: CommandProblem };
+  { readonly ok: true; readonly run: PlayerStore } | { readonly ok: false; readonly problem: CommandProblem };
 
 /** Opens a scenario as a second run. It shows its own problems. */
 export function runOfScenario(source: ScenarioSource, { registry, clock }: Workshop, { language }: PlayerState): Made {

@@ -1,4 +1,5 @@
 import { assert } from '../../../engine/kernel/assert';
+import { stepIndex } from '../../../engine/kernel/ids';
 import { commandsAfter } from '../../../engine/runs/command-text';
 import type { Branch } from '../../../engine/runs/made-run';
 import { currentTrace } from '../../../engine/runs/selectors';
@@ -53,6 +54,6 @@ function deleted(state: PlayerState, id: number): Partial<PlayerState> {
 function whereItBegan(branches: readonly Branch[], { parent }: Branch): Partial<PlayerState> {
   assert(parent !== null, 'the first line of history is not deleted');
   const trace = currentTrace({ branches, branch: parent.branch });
-  const step = parent.step > lastStep(trace) ? lastStep(trace) : parent.step;
+  const step = stepIndex(Math.min(parent.step, lastStep(trace)));
   return { branch: parent.branch, step, playhead: instantOf(trace, step) };
 }

@@ -1,7 +1,7 @@
 // Picks the scene of the narration that the headline shows.
 import type { Invitation } from '../../../engine/contract/key-sentences';
 import { isByHand } from '../../../engine/kernel/by-hand';
-import type { StepIndex } from '../../../engine/kernel/ids';
+import { type StepIndex, stepIndex } from '../../../engine/kernel/ids';
 import { type KeyScene, keyAt, restingScene } from '../../../engine/narration/key-scenes';
 import type { NarratedRun } from '../../../engine/narration/narration';
 import { currentTrace, worldAtPlayhead } from '../../../engine/runs/selectors';
@@ -35,7 +35,7 @@ export function headlineScene(state: PlayerState): Scene | null {
 function quickScene(exact: Scene, state: PlayerState): Scene {
   const { isPlaying, life } = state;
   // The election after a crash point can begin in the middle of a scene.
-  if (isPlaying) return keyOf({ step: state.step < exact.step ? exact.step : state.step }, state);
+  if (isPlaying) return keyOf({ step: stepIndex(Math.max(state.step, exact.step)) }, state);
   if (isAtEnd(state)) return restingScene(keyOf(exact, state));
   if (life === null || (life.isPaused && exact.step > life.storyEnd)) return exact;
   return liveHeadline(exact, state, life.storyEnd);

@@ -33,6 +33,7 @@ export function TreeRow({ row, layout, id, begin, form, press }: TreeRowProps): 
       place={row}
       id={id}
       role="treeitem"
+      // biome-ignore lint/correctness/usePlaywrightValidDescribeCallback: this `describe` is no test
       aria-label={znode ? [znode.name + suffix, ...describe(znode, isAsking, t)].join(', ') : name}
       aria-level={stems.length + 1}
       aria-expanded={isOpen || hidden > 0 ? isOpen : undefined}

@@ -39,7 +39,7 @@ const flag = { wordArguments: 0x1, scale: 0x8, moreComponents: 0x20, twoScales: 
 function componentsOf(outline: string): readonly number[] {
   const components: number[] = [];
   let hasMore = outline.length > 10 && outline.startsWith('\xff');
-  for (let at = 10; hasMore; ) {
+  for (let at = 10; hasMore;) {
     const flags = unsignedAt(outline, at, 2);
     components.push(unsignedAt(outline, at + 2, 2));
     at += flags & flag.wordArguments ? 8 : 6;

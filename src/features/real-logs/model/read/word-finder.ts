@@ -26,7 +26,7 @@ export function wordFinder(words: readonly string[]): (text: string) => readonly
     byBeginning.get(hashAt(text, index))?.find((word) => text.startsWith(word, index));
   return (text) => {
     const found: Found[] = [];
-    for (let index = 0; index + width <= text.length; ) {
+    for (let index = 0; index + width <= text.length;) {
       const move = moves[hashAt(text, index + tail)] ?? 0;
       const word = move === 0 ? wordAt(text, index) : undefined;
       if (word !== undefined) found.push({ word, index });

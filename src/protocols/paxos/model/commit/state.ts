@@ -93,9 +93,7 @@ export interface CommitSnapshot {
 }
 
 export type CommitRequest =
-  | { readonly type: 'transfer'; readonly amount: number }
-  | { readonly type: 'refuse' }
-  | { readonly type: 'read' };
+  { readonly type: 'transfer'; readonly amount: number } | { readonly type: 'refuse' } | { readonly type: 'read' };
 export interface CommitResult {
   readonly error: 'NOTAPARTICIPANT' | 'NOTPAYER' | 'FUNDS' | 'TOOLATE' | 'ABORTED' | null;
   readonly value: string | null;

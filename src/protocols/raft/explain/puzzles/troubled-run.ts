@@ -74,7 +74,7 @@ const after = (run: Run, ...acts: readonly Act<Raft>[]): Run =>
 const longestWait = 60_000;
 
 function waited(start: Run, isDone: (run: Run) => boolean = () => false): Run {
-  for (let run = start; ; ) {
+  for (let run = start; ;) {
     const next = isDone(run) ? null : extend(run, start.head.world.now + longestWait);
     if (next === null) return run;
     run = next;

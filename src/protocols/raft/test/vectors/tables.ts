@@ -118,7 +118,7 @@ export const tableRows = (): readonly Row[] => [
 /** The entries that a leader asks about, up to the first that the follower has too. */
 function probes(method: BackOff, leader: Log, follower: Log): Terms {
   const asked = [lastIndex(leader)];
-  for (let index = lastIndex(leader); termAt(follower, index) !== termAt(leader, index); ) {
+  for (let index = lastIndex(leader); termAt(follower, index) !== termAt(leader, index);) {
     const hint = hintOf(method, follower, { index, term: termAt(leader, index) ?? 0 });
     index = retryAt(method, leader, index, hint);
     asked.push(index);

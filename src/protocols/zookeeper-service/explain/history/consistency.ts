@@ -50,7 +50,7 @@ function hasOrder(history: History, keepsTime: boolean): boolean | null {
   const earlier = predecessorsIn(operations, writes);
   const seen = new Set<string>();
   const open: ReadonlySet<Operation>[] = [new Set()];
-  for (let looks = 0; looks < mostLooks; ) {
+  for (let looks = 0; looks < mostLooks;) {
     const from = open.pop();
     if (from === undefined) return false;
     const done = new Set(from);

@@ -56,8 +56,7 @@ export interface ClientContext {
 }
 
 export type Wish =
-  | Extract<Command, { readonly type: 'connect' | 'reconnect' }>
-  | { readonly type: 'closed' | 'authFailed' };
+  Extract<Command, { readonly type: 'connect' | 'reconnect' }> | { readonly type: 'closed' | 'authFailed' };
 
 /** Watcher.Event.KeeperState. */
 export type KeeperState = 'Disconnected' | 'SyncConnected' | 'ConnectedReadOnly' | 'Expired' | 'AuthFailed' | 'Closed';

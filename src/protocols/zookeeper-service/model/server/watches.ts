@@ -108,7 +108,7 @@ function watchersOf(turn: Turn, table: WatchTable, { event, path }: Trigger): re
   // A recursive watch reports the child itself instead.
   if (event === 'NodeChildrenChanged') return here.flatMap(({ link, mode }) => (mode === 'recursive' ? [] : link));
   const found = [...here];
-  for (let above = path; above !== '/'; ) {
+  for (let above = path; above !== '/';) {
     above = parentPath(above);
     found.push(...watchesAt(turn, table, above).filter(({ mode }) => mode === 'recursive'));
   }

@@ -93,7 +93,7 @@ function* deleteAgain({ call }: Extract<Compound, { readonly type: 'deleteAgain'
 /** Lists a subtree level by level (ZKUtil.listSubTreeBFS). */
 function* listTree(top: string, watch: boolean): Work<ServiceResult> {
   let paths: readonly string[] = [];
-  for (let level = [top]; level.length > 0; ) {
+  for (let level = [top]; level.length > 0;) {
     const calls = level.map((path): Call => ({ type: 'getChildren', path, watch }));
     const answers = yield calls;
     // Somebody else can delete a child meanwhile.

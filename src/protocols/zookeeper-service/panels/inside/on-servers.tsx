@@ -7,6 +7,7 @@ import type { Service } from '../../model/state';
 /** A sheet of ZooKeeper without clients, for a run with clients. */
 export const onServers = ({ Drawing, ...sheet }: Sheet<ZooKeeper>): Sheet<Service> => ({
   ...sheet,
+  // biome-ignore lint/correctness/noComponentHookFactories: made once, when its code loads
   Drawing: (props) => <Drawing {...props} {...ensembleMoment(props)} />,
 });
 

@@ -170,6 +170,7 @@ it.each([
 ])('prints a sheet by its id at a width of %i', (width, canvas) => {
   const { trace, story } = typed('servers: 3', '');
   const props = { run: { telling: tell(trace, story) }, trace, now: trace.head.world.now, inside: ofEnsemble };
+  // biome-ignore lint/correctness/noComponentHookFactories: the test renders it once
   const printed = { Drawing: () => <PrintedSheet {...props} sheet="votes" width={width} /> };
   const moment = momentAt(trace, trace.steps.length - 1, props.now, null);
   expect(drawn(printed, {}, variants[0])).toBe(drawn(ofEnsemble.sheets[0], moment, { language: 'en', canvas }));

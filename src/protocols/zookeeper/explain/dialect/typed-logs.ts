@@ -66,4 +66,5 @@ export function currentEpochsOf(logs: readonly ServerLog[]): readonly number[] {
   return servers.map(({ last, isVoter }) => epochOf(needsMore && isVoter && last === historyEnd ? newest : last));
 }
 
+// biome-ignore lint/complexity/useMathMinMax: `Math.max` would lose the type Zxid
 const newestOf = (zxids: readonly Zxid[]): Zxid => zxids.reduce((a, b) => (b > a ? b : a), noZxid);

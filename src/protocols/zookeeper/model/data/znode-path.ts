@@ -1,13 +1,7 @@
 /** A problem in the path of a znode, and its position in UTF-16 code units (PathUtils.validatePath). */
 export type PathProblem = { readonly kind: PathProblemKind; readonly at: number };
 export type PathProblemKind =
-  | 'empty'
-  | 'notAbsolute'
-  | 'trailingSlash'
-  | 'nullCharacter'
-  | 'emptyName'
-  | 'relativeName'
-  | 'invalidCharacter';
+  'empty' | 'notAbsolute' | 'trailingSlash' | 'nullCharacter' | 'emptyName' | 'relativeName' | 'invalidCharacter';
 
 /**
  * The first problem that PathUtils.validatePath finds, or null. Like Java, it checks code units. So it refuses all

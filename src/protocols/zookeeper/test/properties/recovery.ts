@@ -48,7 +48,7 @@ const lookEvery = 200_000;
 export function settle(trace: ZooKeeperTrace): ZooKeeperTrace | null {
   const end = trace.head.world.now + patience;
   let longest = trace;
-  for (let now = trace.head.world.now; now < end; ) {
+  for (let now = trace.head.world.now; now < end;) {
     const { world } = longest.head;
     if (worksAsOne(world, trace.setup.config, leaderOf(world))) return longest;
     now = instant(now + lookEvery);

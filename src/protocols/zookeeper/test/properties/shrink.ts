@@ -22,7 +22,7 @@ export function shrink<P extends ProtocolTypes>(
   if (!isFaulty(again)) return trace;
   let smallest = again;
   for (let size = Math.ceil(planOf(again).length / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
-    for (let from = 0; from < planOf(smallest).length; ) {
+    for (let from = 0; from < planOf(smallest).length;) {
       const plan = planOf(smallest);
       const fewer = carryOut(protocol, trace.setup, [...plan.slice(0, from), ...plan.slice(from + size)]);
       const isSmaller = planOf(fewer).length < plan.length && isFaulty(fewer);
