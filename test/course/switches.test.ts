@@ -4,6 +4,7 @@ import { shippedLessons } from '../../src/cli/lesson-files';
 import { revisionOf } from '../../src/engine/kernel/revision';
 import { withRuleSwitched } from '../../src/engine/lessons/asides';
 import { readTest } from '../../src/engine/questions/probe';
+import { readCommand } from '../../src/engine/scenario/script';
 import { performedOnce } from './performed-once';
 
 const linesOf = ({ directions }, word) => directions.filter(({ text }) => text.startsWith(`${word} `));
@@ -11,7 +12,13 @@ const lessons = shippedLessons().filter(({ stops }) => stops.some((stop) => line
 
 /** The options whose conditions are true at the end of a stretch. */
 function trueOptions(stop, { entry, trace }) {
-  const course = { entry, trace, revision: revisionOf(trace.setup), values: {}, since: 0 };
+  const course = {
+    entry,
+    trace,
+    readCommand: (line) => readCommand(line, entry, trace, revisionOf(trace.setup)),
+    values: {},
+    since: 0,
+  };
   return linesOf(stop, 'option').flatMap(({ text, place }, i) => {
     const test = readTest(course, { text: text.slice('option '.length), place });
     return test.ok && test.value(trace) ? i : [];
