@@ -29,16 +29,22 @@ export function LiveQueues({ scene }: { readonly scene: QueueScene }): JSX.Eleme
       key === 'PageDown' && !isTyping && currentRun(page.getState()) === player && deliverOldest(player.getState())
     );
   });
-  const nameOf = ({ from, to, parcel }: Waiting): string =>
-    t('story.sky.message', {
-      what: t(asDrawn(messageLabel(entry.portrait, parcel.message, world.setup))),
-      from: nameIn(world, from),
-      to: nameIn(world, to),
-    });
+  const whatOf = ({ parcel }: Waiting): string => t(asDrawn(messageLabel(entry.portrait, parcel.message, world.setup)));
+  const nameOf = (one: Waiting): string =>
+    t('story.sky.message', { what: whatOf(one), from: nameIn(world, one.from), to: nameIn(world, one.to) });
   const titleOf = ({ messages: [first, ...more] }: Slot): string =>
     first && more.length === 0
       ? nameOf(first)
       : t('menu.hand.more', { count: more.length + 1, to: nameIn(world, first?.to ?? 0) });
+  /** It begins with the visible words, for speech input. */
+  const spokenNameOf = (slot: Slot): string => {
+    const [first] = slot.messages;
+    const shown = slot.lines.join(' ');
+    const lettersOf = (text: string): string => text.replace(/[\s,，]/g, '');
+    return first && lettersOf(shown).endsWith(lettersOf(whatOf(first)))
+      ? t('menu.hand.to', { shown, to: nameIn(world, first.to) })
+      : `${shown}. ${titleOf(slot)}`;
+  };
   const open = (slot: Slot, anchor: SVGElement): void => {
     player.getState().pause();
     setMenu({ slot, anchor, now: world.now });
@@ -55,7 +61,7 @@ export function LiveQueues({ scene }: { readonly scene: QueueScene }): JSX.Eleme
   const button = (slot: Slot): SVGProps<SVGGElement> => ({
     role: 'button',
     tabIndex: 0,
-    'aria-label': titleOf(slot),
+    'aria-label': spokenNameOf(slot),
     'aria-haspopup': 'dialog',
     'aria-expanded': slot.key === menu?.slot.key,
     style: { '--to-sender': slot.toSender } as CSSProperties,

@@ -20,13 +20,13 @@ test('a lecturer elects a leader by hand', async ({ page }) => {
   await choose('Deliver all three');
   await expect(waiting(/to S2/)).toHaveCount(3);
   await page.getByTestId('undo-choice').click();
-  await expect(waiting(/^RequestVote/)).toHaveCount(3);
+  await expect(waiting(/^S2: RequestVote/)).toHaveCount(3);
 
   await waiting(/to S4/).press('Enter');
   await page.keyboard.press('Enter');
   await expect(waiting(/to S1/)).toBeFocused();
   await page.keyboard.press('PageDown');
-  await expect(waiting(/^RequestVote/)).toHaveAccessibleName(/to S3/);
+  await expect(waiting(/^S2: RequestVote/)).toHaveAccessibleName(/to S3/);
 
   await page.keyboard.press('s');
   await expect(page.locator('.presenter-signs')).toHaveText('By hand');
