@@ -86,6 +86,12 @@ rule('a process that is stuck comes before the result', [
     /^The leader keeps being deposed\. \| S2 is not on its list/,
   ],
   ['protocol: raft', 'crash all; start S1 with voters S1; run 1s; start S4; run 2s', /^The leader keeps being deposed/],
+  [zookeeper, 'crash S3; rest; restart S2 with voters S2 S3', /^S2 waits for S3\. \| S3 is down/],
+  [
+    'servers: 5',
+    'restart S1 with voters S1 S4; run 1s; crash S2 S3; run 300ms',
+    /^So far, the cluster has no lasting leader/,
+  ],
 ]);
 
 it('does not end on the votes of an election that nobody can win', () => {

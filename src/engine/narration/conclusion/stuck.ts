@@ -1,6 +1,8 @@
+import { hasBrokenAssumption } from '../../contract/broken-assumptions';
 import { hasKind } from '../../contract/claim-kinds';
 import type { Claim, Waiting } from '../../contract/story';
 import { isByHand } from '../../kernel/by-hand';
+import type { Sentence } from '../../kernel/sentence';
 import { last, toArray } from '../../kernel/vector';
 import { mostRounds } from '../../story/failed-rounds';
 import { type Ending, endsOnDetail, fitting, type Headline, joined, reworded, say } from './ending';
@@ -28,19 +30,20 @@ export const tellsWait = (claim: Claim, wait: Waiting | null): boolean =>
   claim.goal === 'blocked' ||
   (wait !== null && [...wait.explains, ...wait.keeps].includes(claim.kind));
 
-/** If messages pass only one way, nobody waits for anybody. The last step of an election would look like progress. */
+const noLastingLeader: Sentence = { id: 'timeouts.soFar.leader', values: {} };
+
+/**
+ * If messages pass only one way, or servers count different voters, nobody waits for anybody. The last step of an election would
+ * look like progress.
+ */
 function futileElection(ending: Ending): Headline | null {
-  const { past, entry, lastClaim, wait } = ending;
-  const isRoutine = wait === null && Boolean(entry.story.electionPart?.(lastClaim));
-  if (!isRoutine || entry.story.receipts?.availability?.(past.head.world) !== 'stuck') return null;
-  return {
-    claim: reworded(
-      ending,
-      'standing',
-      say('noQuorum'),
-      joined(fitting([lastClaim.says, lastClaim.because], ending.words)),
-    ),
-  };
+  const { past, entry, lastClaim, wait, words } = ending;
+  if (wait !== null || !entry.story.electionPart?.(lastClaim)) return null;
+  const availability = entry.story.receipts?.availability?.(past.head.world);
+  const isUnled = availability === 'recovering' && hasBrokenAssumption(past);
+  if (availability !== 'stuck' && !isUnled) return null;
+  const because = joined(fitting([lastClaim.says, lastClaim.because], words));
+  return { claim: reworded(ending, 'standing', isUnled ? noLastingLeader : say('noQuorum'), because) };
 }
 
 /** Elections that succeed can go on forever too, if each winner is deposed. The newest one would look like a healthy cluster. */
@@ -52,6 +55,5 @@ function deposedLeaders(ending: Ending): Headline | null {
     ({ milestone, step }) => milestone === elections?.milestone && step > since,
   );
   if (wins.length < mostRounds || entry.dialect.isSettled(past)) return null;
-  const says = { id: 'timeouts.soFar.leader', values: {} };
-  return { claim: reworded(ending, 'timeout', says, null) };
+  return { claim: reworded(ending, 'timeout', noLastingLeader, null) };
 }

@@ -32,6 +32,14 @@ export function configIn(world: World<ZooKeeper>): ZooKeeperConfig {
   return counter === undefined ? world.setup.config : configOf(world, counter);
 }
 
+/** Whether a server looks for a leader, and too few of its own list run. It joins nobody, even if others have it on their lists. */
+export function lacksOwnQuorum(world: World<ZooKeeper>, id: ProcessId): boolean {
+  if (!hasOwnLists(world) || placeOf(processOf(world, id))?.state !== 'LOOKING') return false;
+  const config = configOf(world, id);
+  const up = config.voters.filter((voter) => processOf(world, voter)?.status === 'up');
+  return !isQuorum(config, up);
+}
+
 const startedIn = ({ processes }: World<ZooKeeper>): readonly ProcessId[] =>
   processes.flatMap(({ id, incarnation }) => (incarnation > 0 ? id : []));
 

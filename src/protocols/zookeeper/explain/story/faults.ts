@@ -3,6 +3,7 @@ import { commonWait, isInReach, quorumWait, type Wait } from '../../../shared/fa
 import type { Faults } from '../../../shared/faults/with-faults';
 import { isQuorum, quorumSize } from '../../model/quorum-verifier';
 import type { ZooKeeper } from '../../model/state';
+import { lacksOwnQuorum } from '../voter-lists';
 import { timeouts } from './timeouts';
 
 export const faults: Faults<ZooKeeper> = { waitIn, timeouts, explains: ['tooFew', 'noSide'] };
@@ -16,14 +17,11 @@ function waitIn(world: World<ZooKeeper>): Wait | null {
     // After a reconfig, the setup no longer has the voters by which it counts.
     const { config } = server.state.context;
     if (status !== 'up' || !config.voters.includes(id)) continue;
-    if (
-      isQuorum(
-        config,
-        config.voters.filter((voter) => isInReach(world, id, voter)),
-      )
-    )
-      return null;
-    waits.push(quorumWait(world, id, config.voters, config.groups === null ? quorumSize(config) : null));
+    const reached = config.voters.filter((voter) => isInReach(world, id, voter));
+    const able = reached.filter((voter) => !lacksOwnQuorum(world, voter));
+    if (isQuorum(config, able)) return null;
+    if (!isQuorum(config, reached))
+      waits.push(quorumWait(world, id, config.voters, config.groups === null ? quorumSize(config) : null));
   }
   return commonWait(waits);
 }

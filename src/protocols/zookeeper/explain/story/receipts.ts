@@ -9,6 +9,7 @@ import type { Transaction } from '../../model/messages';
 import type { ZooKeeper } from '../../model/state';
 import { epochOf, shortZxid } from '../../model/zxid';
 import { contextOf, logOf, placeOf } from '../ensemble';
+import { lacksOwnQuorum } from '../voter-lists';
 import { findWrite, majoritySide } from './overview';
 import { newestLeadership, type Proposed, proposalsSince } from './proposals';
 import { isStale } from './stale-read';
@@ -29,8 +30,8 @@ export const receipts: Receipts<ZooKeeper> = {
 
 function availability(world: World<ZooKeeper>): Availability {
   if (canCommit(world)) return 'writable';
-  const up = world.processes.flatMap(({ id, status }) => (status === 'up' ? id : []));
-  return majoritySide(world, up) === undefined ? 'stuck' : 'recovering';
+  const able = world.processes.flatMap(({ id, status }) => (status === 'up' && !lacksOwnQuorum(world, id) ? id : []));
+  return majoritySide(world, able) === undefined ? 'stuck' : 'recovering';
 }
 
 function truthOfWrite(past: Past<ZooKeeper>, asked: ClientRequest<ZooKeeper>): Truth {
