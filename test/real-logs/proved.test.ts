@@ -78,6 +78,32 @@ it('a restart is no lost contact if the clock of a peer is ahead', async () => {
   expect(await headOf({ a: follows(1, 'a1'), b, c })).toMatch(/^Ensemble has found no fault that it knows/);
 });
 
+it('an old vote from a queue does not make its sender leaderless', async () => {
+  const { 'zk3.log': log } = excerptsIn('zk-log-unmounted');
+  expect(await storyOf(log)).toContain('- A message in which S1 names S2 as its leader arrives at');
+  const beforeAnswer = log.slice(0, log.indexOf('n.state:FOLLOWING'));
+  expect(await storyOf(beforeAnswer)).toMatch(/- A vote of S1 for S2 arrives at .* No later line shows its role/);
+});
+
+it('a member that replaces another one in the same log gets neither its panic nor an alarm about itself', async () => {
+  const story = await storyOn(excerptsIn('reverted'));
+  expect(story).toMatch(/^6bc3 has lost its data\..*- bcdb follows ded9/s);
+  expect(story).not.toContain('Error on');
+});
+
+it('the errors of a server that joins by a reconfig are no alarm once it follows', async () => {
+  const logs = excerptsIn('zk-log-unmounted');
+  const at = (level) => `2027-01-08 12:19:04,500 [myid:3] - ${level} [WorkerSender:QuorumCnxManager@437] - `;
+  const added = [
+    `${at('ERROR')}Exception while submitting quorum connection request`,
+    'java.util.concurrent.RejectedExecutionException: Task rejected',
+    `${at('WARN')}skipACL is set, reconfig operation will skip ACL checks!`,
+  ];
+  const log = logs['zk3.log'].replace(/^.*12:19:04,425.*\n/m, (line) => `${line}${added.join('\n')}\n`);
+  expect(log).toContain('skipACL');
+  expect((await reportOn({ ...logs, 'zk3.log': log })).alarms).toEqual([]);
+});
+
 describe('dropped entries', () => {
   it('are named, and never called uncommitted', async () => {
     const story = await storyOn(excerptsIn('zk-one-empty-one-behind'));
@@ -88,6 +114,12 @@ describe('dropped entries', () => {
   it('are the headline if a snapshot overwrites them and no epoch has gone back', async () => {
     expect(await headOf(excerptsIn('zk-old-copy'))).toMatch(
       /^At 19:58:00, S3 dropped entries that its leader lacked\.\n.*after 0x1000000a6, up to 0x100000115/,
+    );
+  });
+
+  it('are the headline too if the leader does not say why it sends a snapshot', async () => {
+    expect(await headOf(excerptsIn('zk-log-unmounted'))).toMatch(
+      /^At 12:19:04, S3 dropped entries.*\n.*after 0x100000110, up to 0x100000157\. Logs/,
     );
   });
 

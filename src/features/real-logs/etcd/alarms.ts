@@ -146,7 +146,8 @@ function hasPassed(series: Series, log: Lines): boolean {
     );
   // A member that gets past its lookups logs its id. Without one, a later leader is from another member's log.
   if (by === null && lookupAtStart.test(message)) return false;
-  if (peer === null) {
+  // A new member that replays its own addition names itself as the peer.
+  if (peer === null || (peer === by && message.includes('failed to find member'))) {
     const signs = [...log.all('knowsLeader', until - 2000), ...log.all('ready', until)];
     return !isPersistent && signs.some((event) => (by ?? event.by) === event.by);
   }

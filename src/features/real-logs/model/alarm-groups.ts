@@ -59,7 +59,7 @@ function howOften({ count, at, until, hasStamp }: Series): Sentence {
 /** A server that its peer still fails to reach does not count as a follower. */
 export function withLostContacts(account: Account, open: readonly Series[], { transient }: AlarmRules): Account {
   const moments = open.flatMap((each): Moment[] =>
-    each.peer !== null && each.until !== null && transient.test(wordingOf(each))
+    each.peer !== null && each.peer !== each.by && each.until !== null && transient.test(wordingOf(each))
       ? [unreached(each.until, each.peer, linesIn(each))]
       : [],
   );

@@ -38,6 +38,8 @@ function keyOf({ state, kind }: Sighted, reign: Reign | undefined, leader: Serve
   const { role, era, other, isInferred } = state;
   if (kind === 'fatal') return kind;
   if (role === 'leads') return 'led';
+  // Only its votes show it, and those can wait in a queue.
+  if (isInferred && other !== null && (role === 'looking' || role === 'joining')) return `vote.${role}`;
   if (role !== 'follows') return role;
   // Only the leader's line shows it, and a sync can fail.
   if (isInferred) return 'joining';

@@ -98,6 +98,7 @@ const harmless = anyOf(
   /[Cc]lose of session.*(?:Connection reset|Broken pipe)/,
   // The history tells a reconfig.
   /Restarting Leader Election|Clobbering already-set|Suggested leader|changes proposed in reconfig|not the designated leader/,
+  /reconfig operation will skip ACL checks/,
   // A start.
   /maxCnxns is not configured|Failed to (?:un)?register (?:MBean|with JMX)|contextPath|uncovered (?:http|HTTP) methods/,
   /running +in standalone mode|only one server specified \(ignoring\)|Non-optimi?al configuration|Exiting JVM with code 0/,
@@ -107,6 +108,8 @@ const transient = anyOf(
   /(?:Cannot open (?:secure )?channel|Failed connect to|Unexpected exception, (?:tries|retries))(?!.*(?:\.ssl\.|\.security\.))/,
   /ZooKeeperServer not running|Read timed out|due to transaction timeout|Timeout while waiting for epoch/,
   uponClosing(/Exception when (?:following|observing) the leader/),
+  // A server that learns of a newer configuration restarts its election, while a vote is still to be sent.
+  /submitting quorum connection request.*RejectedExecutionException/,
   // A race of 3.8.0 during a sync, after which the follower tries again.
   /(?:following the leader|from thread : SyncThread:\d+) java\.lang\.NullPointerException/,
 );

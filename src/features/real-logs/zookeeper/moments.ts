@@ -99,8 +99,12 @@ function ofVote(vote: Seen<'vote'>, log: Lines, isLed: (at: number) => boolean):
   const isOwn = by === id;
   const isCurrent = state === 'LOOKING' && isCounted && (isOwn || (!log.byServer.has(id) && !isLed(at)));
   const change = { ...becomes('looking', null, nameOf(leader)), ...(leader === id && { position: zxidText(zxid) }) };
+  // A server that starts gets the old votes from the queues of its peers first, and then their answers.
+  const isAnswer = state === 'FOLLOWING' && !log.byServer.has(id);
+  const answer: Moment = { at, id, change: becomes('joining', null, nameOf(leader)), onlyAfter: 'looking' };
   return [
     ...(isCurrent ? [{ at, id, change, lines: linesOf(vote) }] : []),
+    ...(isAnswer ? [{ ...answer, lines: linesOf(vote) }] : []),
     ...(isOwn ? [] : [{ at, id, sent: { to: by, token: ballotOf(vote) } }]),
   ];
 }
@@ -136,14 +140,15 @@ function ofSync(sync: ZooKeeperSync, log: Lines): readonly Moment[] {
   const { id, epoch, mode, at, lines, leader, zxid, isForced } = sync;
   const position = zxidText(zxid);
   const [had = '', kept = ''] = [sync.had, sync.kept].map((each) => (each ? zxidText(each) : 'unknown'));
-  const values = { name: nameOf(id), position, had, kept };
-  const because = say(`story.${mode}.${isForced ? 'forced' : 'because'}`, values);
+  const values = { name: nameOf(id), position, had, kept, isForced };
+  const overwrites = mode === 'SNAP' && (isForced || sync.kept !== null);
+  const because = say(`story.${mode}.${overwrites ? 'drops' : 'because'}`, values);
   const said = { kind: mode, says: say(`story.${mode}`, values), because, proof: known(lines) };
   const form = ({ DIFF: 'notice', TRUNC: 'truncate', SNAP: 'snapshot' } as const)[mode];
   const change = { ...(at > log.endOf(id) && becomes('follows', epoch, leader && nameOf(leader))), position };
   return [
     ...(leader === null ? [] : [{ at, id: leader, sent: { to: id, token: tokenOf(form, mode) } }]),
-    { at, id, change, said, isDrop: mode === 'TRUNC' || isForced },
+    { at, id, change, said, isDrop: mode === 'TRUNC' || overwrites },
   ];
 }
 

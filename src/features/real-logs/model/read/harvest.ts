@@ -34,8 +34,7 @@ export function harvestOf(collection: Collection, system: System): Harvest {
       const series = [...writer.series.values()];
       const ids = distinct([...entries.map(({ id }) => id), ...series.map(({ by }) => by)]).filter((id) => id !== null);
       const ownerOf = ids.length > 1 && own.length === 1 ? ownerFinder(entries) : null;
-      const writerOf = ({ quotes, lastLine }: Series): string | null =>
-        ids.length === 1 ? (ids[0] ?? null) : (ownerOf?.(quotes[0]?.line ?? 0, lastLine) ?? null);
+      const writerOf = (each: Series): string | null => (ids.length === 1 ? ids[0] : ownerOf?.(each)) ?? null;
       return writer.isServer || entries.some(isTelling)
         ? [{ ...writer, series: series.map((each) => ({ ...each, by: each.by ?? writerOf(each) })) }]
         : [];

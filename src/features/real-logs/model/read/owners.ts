@@ -1,3 +1,4 @@
+import type { Series } from '../alarm-rules';
 import { distinct } from '../log';
 import { type Event, mixed } from '../system';
 import { type Entry, keyOf } from './stream';
@@ -40,12 +41,15 @@ export function eventsOf(streams: readonly (readonly Entry[])[]): readonly Event
 /** Two files with this many equal events are overlapping pieces of one log. */
 const sharedLines = 3;
 
-/** Finds the server that wrote a stretch of a stream, if the entries in it and around it are all its own. */
-export function ownerFinder(entries: readonly Entry[]): (first: number, last: number) => string | null {
+/** Finds the server that wrote a series of alarms, if the entries among and around them are all its own. */
+export function ownerFinder(entries: readonly Entry[]): (series: Series) => string | null {
   const owners = partsOf(entries).flatMap((part) => ownersOf(part, mixed));
   const lines = entries.map(({ quotes }) => quotes[0]?.line ?? 0);
-  return (first, last) => {
-    const [from, to] = [lines.findLastIndex((line) => line <= first), lines.findIndex((line) => line >= last)];
+  return ({ quotes, lastLine, level }) => {
+    const from = lines.findLastIndex((line) => line <= (quotes[0]?.line ?? 0));
+    const next = lines.findIndex((line) => line >= lastLine);
+    // A panic has no stamp, so it comes after the end of its process. The next one could not start after a fatal line.
+    const to = level === 'fatal' && entries[next - 1]?.fact.kind === 'end' ? next - 1 : next;
     const owner = owners[from] ?? mixed;
     const other = owners.findIndex((each, i) => i > from && each !== owner);
     return owner === mixed || (other >= 0 && (to < 0 || other <= to)) ? null : owner;
