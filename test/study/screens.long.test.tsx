@@ -1,10 +1,11 @@
 import { expect, it } from 'vitest';
 import { nextRound } from '../../src/features/practice/model/next-round';
+import { levelOf } from '../../src/features/practice/model/progress';
 import { subjectsOf } from '../../src/features/practice/model/subjects';
 import { learnerOf } from '../../src/features/practice/ui/learner';
 import { RoundScreen } from '../../src/features/practice/ui/round-screen';
 import { claimRound } from '../../src/features/practice/ui/student-actions';
-import { answer, beginPractice, tickPoints } from '../../src/features/practice/ui/study-actions';
+import { answer, beginPractice, record, tickPoints } from '../../src/features/practice/ui/study-actions';
 import { StudyPage } from '../../src/features/practice/ui/study-page';
 import { practice } from '../../src/features/practice/ui/study-store';
 import { PageProvider } from '../../src/state/page/use-page';
@@ -43,6 +44,15 @@ it('a newcomer’s first round has the most frequent question, whose follow-up c
   expect(asked).not.toContain('Is ZooKeeper CP or AP?');
   tickPoints(study.store, practice, study.store.getState().rounds[practice], []);
   expect(textIn(await roundMarkup(study))).toMatch(/Is ZooKeeper CP or AP\?.*a minority stops serving/);
+});
+
+it('the dot of a shown question has the mark that the home gives it', async () => {
+  const study = await openedStudy({}, '');
+  record(study.store, { question: 'who-leads', seed: 1, at: 1, isRight: true, said: 4, points: 4 });
+  beginPractice(study, ['who-leads', 'kinds-of-znodes']);
+  answer(study, practice, exerciseOf('who-leads/1'), null);
+  const [, dot] = /class="study-level" data-level="(\w+)"/.exec(await roundMarkup(study));
+  expect(dot).toBe(levelOf(study.store.getState().progress, 'who-leads'));
 });
 
 it('a question marks only its options', async () => {

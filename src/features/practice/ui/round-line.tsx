@@ -81,8 +81,8 @@ export function Position(round: Round): JSX.Element {
 function levelIn({ assignment }: Round, slot: readonly Item[], progress: Progress): Level {
   const last = slot.findLast(({ result }) => result !== null);
   if (last === undefined) return 'new';
-  if (!last.result?.isRight) return 'learning';
-  return assignment ? 'explained' : levelOf(progress, questionOf(last));
+  if (assignment === null) return levelOf(progress, questionOf(last));
+  return last.result?.isRight ? 'explained' : 'learning';
 }
 
 /** When the user last missed this question, or when it comes back. */
