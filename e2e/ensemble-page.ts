@@ -34,6 +34,8 @@ export async function openScenario(page: Page, scenario: string): Promise<void> 
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto(`/#scenario=${scenario}`);
   await page.waitForFunction(() => location.hash === '' && document.documentElement.hasAttribute('data-kept'));
+  // The run is saved before its story begins, which would undo a key that moves the playhead.
+  await stage(page).first().waitFor({ state: 'attached' });
 }
 
 /** Resizes the window, and waits until the page has measured and drawn itself again. */
