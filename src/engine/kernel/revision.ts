@@ -52,14 +52,22 @@ export const hasEarlier = <P extends ProtocolTypes>(
 export const revisionOf = <P extends ProtocolTypes>({ earlierEngine }: Setup<P>): number =>
   earlierEngine?.revision ?? currentRevision;
 
+const behavioursOf = <P extends ProtocolTypes>({ earlier }: Protocol<P>): readonly EarlierBehaviour[] => [
+  ...kernelBehaviours,
+  ...(earlier?.list ?? []),
+];
+
+/** Whether the same acts give the same steps in this revision as today, whatever the setup. */
+export const hasTodaysSteps = <P extends ProtocolTypes>(protocol: Protocol<P>, revision: number): boolean =>
+  behavioursOf(protocol).every(({ lastRevision, isOfCommands }) => revision > lastRevision || isOfCommands);
+
 /** The same setup for the engine of a revision. If nothing in this protocol has changed since, that is today's engine. */
 export function atRevision<P extends ProtocolTypes>(
   protocol: Protocol<P>,
   setup: Setup<P>,
   revision: number,
 ): Setup<P> {
-  const known: readonly EarlierBehaviour[] = [...kernelBehaviours, ...(protocol.earlier?.list ?? [])];
-  const behaviours = known
+  const behaviours = behavioursOf(protocol)
     .filter(({ lastRevision, needsCode }) => revision <= lastRevision && (!needsCode || setup.code !== undefined))
     .map(({ id }) => id);
   return behaviours.length === 0 ? onTodaysEngine(setup) : { ...setup, earlierEngine: { revision, behaviours } };

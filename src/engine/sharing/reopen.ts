@@ -1,6 +1,6 @@
 import type { ProtocolEntry } from '../contract/entry';
 import { instant, type StepIndex, stepIndex } from '../kernel/ids';
-import { currentRevision } from '../kernel/revision';
+import { currentRevision, hasTodaysSteps } from '../kernel/revision';
 import { begin, stepAt } from '../kernel/run';
 import type { Sentence } from '../kernel/sentence';
 import { at } from '../kernel/vector';
@@ -48,10 +48,19 @@ export function* reopenInParts(saved: SavedRun, known: Known): MeasuredWork<Reop
 }
 
 function* reopenForToday(saved: SingleRun, known: Known): MeasuredWork<Reopened> {
-  const share = saved.revision === currentRevision ? 1 : 0.5;
-  const opened = yield* scaled(reopenSingle(saved, known), 0, share);
-  return yield* scaled(modernized(opened, known), share, 1);
+  if (saved.revision === currentRevision) return yield* reopenSingle(saved, known);
+  const entry = entryOf(saved, known);
+  if (entry !== undefined && hasTodaysSteps(entry.protocol, saved.revision)) {
+    const today = yield* reopenSingle({ ...saved, revision: currentRevision }, known);
+    // The commands of a shipped scenario can still end at other steps. Its fingerprint then needs the old engine.
+    return today.ok ? today : yield* reopenSingle(saved, known);
+  }
+  const opened = yield* scaled(reopenSingle(saved, known), 0, 0.5);
+  return yield* scaled(modernized(opened, known), 0.5, 1);
 }
+
+const entryOf = ({ protocol }: SingleRun, { entries }: Known): ProtocolEntry | undefined =>
+  entries.find((entry) => entry.protocol.id === protocol);
 
 /** Moves an old run to today's engine if that changes none of its steps. New acts then meet no mistake that is mended. */
 export function* modernized(opened: Reopened, known: Known): MeasuredWork<Reopened> {
@@ -65,8 +74,7 @@ export function* modernized(opened: Reopened, known: Known): MeasuredWork<Reopen
 }
 
 function* reopenSingle(saved: SingleRun, known: Known): MeasuredWork<Reopened> {
-  const { entries } = known;
-  const entry = entries.find(({ protocol }) => protocol.id === saved.protocol);
+  const entry = entryOf(saved, known);
   if (entry === undefined) return refused('version', {});
   const base = baseOf(saved, entry, known);
   if (!base.ok) return base;

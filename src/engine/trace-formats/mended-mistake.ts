@@ -1,6 +1,6 @@
 import { carryOver } from '../kernel/carry-over';
 import type { ProtocolTypes } from '../kernel/protocol';
-import { kernelBehaviours, onTodaysEngine } from '../kernel/revision';
+import { hasTodaysSteps, kernelBehaviours, onTodaysEngine, revisionOf } from '../kernel/revision';
 import { rewind } from '../kernel/run';
 import type { Sentence } from '../kernel/sentence';
 import type { Trace } from '../kernel/trace';
@@ -39,7 +39,9 @@ export function mendedMistakeIn<P extends ProtocolTypes>(
 
 /** The position of the first step that today's engine does differently, or null. */
 export const firstMendedStep = <P extends ProtocolTypes>(trace: Trace<P>, describer: Describer<P>): number | null =>
-  firstDifferentStep(trace, carryOver(trace, onTodaysEngine(trace.setup)), describer);
+  hasTodaysSteps(trace.protocol, revisionOf(trace.setup))
+    ? null
+    : firstDifferentStep(trace, carryOver(trace, onTodaysEngine(trace.setup)), describer);
 
 /** The position of the first step of `one` that `other` lacks or has differently. */
 export function firstDifferentStep<P extends ProtocolTypes>(
