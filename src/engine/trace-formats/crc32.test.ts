@@ -7,7 +7,11 @@ describe('CRC-32', () => {
   it('has the known check value', () => expect(crc32('123456789')).toBe('cbf43926'));
 
   it.each(['', 'a', '中文 and more', '{"a":[1,2,3]}'])('is that of zip for %j', (text) => {
-    const expected = typeof zlibCrc32 === 'function' ? zlibCrc32(text).toString(16).padStart(8, '0') : crc32(text);
-    expect(crc32(text)).toBe(expected);
+    expect(crc32(text)).toBe(zlibCrc32(text).toString(16).padStart(8, '0'));
+  });
+
+  it.each(['', 'a', 'ab', 'abc'])('is that of zip for a long text of wide characters after %j', (start) => {
+    const text = start + '😀中'.repeat(10_000);
+    expect(crc32(text)).toBe(zlibCrc32(text).toString(16).padStart(8, '0'));
   });
 });
