@@ -9,6 +9,7 @@ import type { AnyTrace } from '../runs/any-trace';
 import { foresee } from '../runs/foresee';
 import { runUpTo } from '../runs/selectors';
 import { chaptersOf } from '../story/chapters';
+import type { PacedReading } from '../story/reading';
 import { type Scene, type Telling, tell } from '../story/telling';
 import { conclusionOf } from './conclusion';
 import { invitationScene } from './invitation';
@@ -27,10 +28,15 @@ import { withoutHandling } from './without-handling';
 export function narrate(trace: AnyTrace, entry: ProtocolEntry, options: NarrationOptions): Narration {
   const whole = options.looksAhead ? foresee(trace, entry) : trace;
   const telling = everySentence(whole, entry, options);
+  let reading: PacedReading | undefined;
   const everyStep: NarratedRun = {
     telling,
     chapters: chaptersOf(telling.scenes),
-    reading: readingAloud(whole, telling, createTranslator(options.language)),
+    // It translates every sentence of the run, and the quick pace has its own clock.
+    get reading(): PacedReading {
+      reading ??= readingAloud(whole, telling, createTranslator(options.language));
+      return reading;
+    },
     opening: openingScene(trace, telling, options),
   };
   const restingAt = oncePerStep((scene, step) => lastSentence(scene, step, trace, entry, options));

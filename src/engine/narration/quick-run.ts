@@ -19,7 +19,7 @@ export function quickRunWith(
   { language, scriptEnd }: NarrationOptions,
   opensInMotion: boolean,
 ): (keys: readonly KeyScene[]) => QuickRun {
-  const { telling, opening } = everyStep;
+  const { telling, chapters, opening } = everyStep;
   const words = createTranslator(language);
   const start = opening !== null && opening.step < scriptEnd ? startAt(opening, trace) : lastBootOf(trace);
   const usual = usualLatency(trace);
@@ -32,6 +32,6 @@ export function quickRunWith(
     const last = keys.at(-1);
     const lacksTime = last?.at === toPace.end && restsOn(last).invitation !== undefined;
     const secondsAtEnd = lacksTime ? Math.max(shortestSentence, secondsToRead(last, words)) : 0;
-    return { ...everyStep, keys, changes, reading, secondsAtEnd };
+    return { telling, chapters, opening, keys, changes, reading, secondsAtEnd };
   });
 }

@@ -1,3 +1,4 @@
+import { firstIndex } from '../kernel/first-index';
 import { type Instant, instant } from '../kernel/ids';
 import type { Pulse } from './telling';
 
@@ -47,11 +48,15 @@ const mostRounds = 3;
 /** The legs of each gap between the events of one sentence. */
 export function legsOfScene(gaps: readonly Interval[], rounds: readonly Interval[], usual: number): readonly Leg[][] {
   const scene = { from: gaps[0]?.from ?? instant(0), to: gaps.at(-1)?.to ?? instant(0) };
-  const own = rounds.filter((round) => overlap(round, scene));
+  const own = rounds.slice(
+    firstIndex(rounds, ({ to }) => to > scene.from),
+    firstIndex(rounds, ({ from }) => from >= scene.to),
+  );
   const whole = own.filter(({ from }) => from >= scene.from);
-  const skipped = new Set(whole.length > mostRounds ? whole.slice(1, -1) : []);
-  const watched = own.filter((round) => !skipped.has(round));
-  const legs = gaps.map((gap) => legsOf(gap, watched, usual, [...skipped]));
+  const skipped = whole.length > mostRounds ? whole.slice(1, -1) : [];
+  const unwatched = new Set(skipped);
+  const watched = own.filter((round) => !unwatched.has(round));
+  const legs = gaps.map((gap) => legsOf(gap, watched, usual, skipped));
   // Retries that cannot succeed would keep one sentence for minutes.
   const isWait = ({ kind }: Leg): boolean => kind === 'wait' || kind === 'rush';
   const waited = legs.flat().reduce((sum, leg) => sum + (isWait(leg) ? leg.least : 0), 0);
