@@ -39,6 +39,12 @@ describe('the story of an act', () => {
     expect(currentScene(get())).toBe(toArray(toldRun(get()).telling.scenes).find(({ step }) => step > death.step));
   });
 
+  it('is whole in a Workbench that opens before it is told', () => {
+    const { get } = afterKill(11);
+    get().setManner({ isWorkbench: true });
+    expect(leadersIn(get())).toBe(2);
+  });
+
   it('is whole for a dialog, which may export it', async () => {
     const { get, clock, watch } = afterKill(11);
     clock.isCovered = () => true;

@@ -1,6 +1,7 @@
-import { rewind } from '../../../engine/kernel/run';
+import { stepIndex } from '../../../engine/kernel/ids';
 import type { AnyTrace } from '../../../engine/runs/any-trace';
-import { currentTrace } from '../../../engine/runs/selectors';
+import { currentTrace, runUpTo } from '../../../engine/runs/selectors';
+import { lastStep } from '../../../engine/runs/timeline';
 import { tellInParts } from '../../../engine/story/telling';
 import type { PartlyTold, PlayerState } from '../contract';
 
@@ -13,16 +14,16 @@ export function beginTelling(state: PlayerState): PartlyTold | null {
   const whole = currentTrace(state);
   if (!isLive) return null;
   const work = whole.setup.processes.length > mostProcessesAtOnce ? tellInParts(whole, entry.story) : null;
-  return { whole, step, beginning: rewind(whole, step + 1), work, frames: 0 };
+  return { whole, step, beginning: runUpTo(whole, stepIndex(Math.min(step + 1, lastStep(whole)))), work, frames: 0 };
 }
 
-/** Any other moment or run needs the whole story, and gets it at once. */
+/** Any other moment or run needs the whole story, and gets it at once. So does the Workbench, which would extend the beginning. */
 export function toldTrace(
-  state: Pick<PlayerState, 'branches' | 'branch'> & Partial<Pick<PlayerState, 'partlyTold' | 'step'>>,
+  state: Pick<PlayerState, 'branches' | 'branch'> & Partial<Pick<PlayerState, 'partlyTold' | 'step' | 'isWorkbench'>>,
 ): AnyTrace {
-  const { partlyTold, step } = state;
+  const { partlyTold, step, isWorkbench } = state;
   const trace = currentTrace(state);
-  return partlyTold?.whole === trace && partlyTold.step === step ? partlyTold.beginning : trace;
+  return partlyTold?.whole === trace && partlyTold.step === step && !isWorkbench ? partlyTold.beginning : trace;
 }
 
 /** Does the work of one frame. Returns null once the playhead need not wait. */
