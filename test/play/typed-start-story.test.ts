@@ -103,14 +103,14 @@ describe('the conclusion of a typed start', () => {
       paxos,
       `A1: {accepted: ${vote(1, 'x')}}`,
       'run 1ms; crash A1; P2 propose y; run settled',
-      'y is chosen. | A1 had accepted x, but no promise reported it. So P2 was free to propose y.',
+      'y is chosen. | A1 had accepted x, but no promise reported it in time. So P2 was free to propose y.',
     ],
     [
       'says so in Fast Paxos',
       'protocol: fast-paxos; acceptors: 4; start: none',
       `A4: {accepted: ${vote(1, 'x')}}, A1: {promised: 1}, A2: {promised: 1}, A3: {promised: 1}`,
       'start A1 A2 A3 P1 P2 L1; run 1ms; P2 propose y; run settled',
-      'A4 had accepted x, but no promise reported it.',
+      'A4 had accepted x, but no promise reported it in time.',
     ],
     [
       'leaves open whether a value was chosen',
@@ -173,11 +173,45 @@ describe('the story of a typed start', () => {
     expect(story).toEqual(
       expect.arrayContaining([
         'S1 knows that c is chosen in slot 1. | S1 had accepted a in ballot 1, but a promise reported c with a higher ballot.',
-        'S1 knows that b is chosen in slot 2. | S3 had accepted d in ballot 2, but no promise reported it.',
-        'S1 knows that a no-op (-) is chosen in slot 3. | S3 had accepted e in ballot 1, but no promise reported it.',
+        'S1 knows that b is chosen in slot 2. | S3 had accepted d in ballot 2, but no promise reported it in time.',
+        'S1 knows that a no-op (-) is chosen in slot 3. | S3 had accepted e in ballot 1, but no promise reported it in time.',
       ]),
     );
     expect(conclusion).toContain('In three slots, an accepted value was not chosen.');
+  });
+
+  it('does not blame a missing report if the value would have lost anyway', () => {
+    const disks = `S1: {promised: 2, accepted: {1: ${vote(2, 'b')}}}, S2: {promised: 2}, S3: {promised: 1, accepted: {1: ${vote(1, 'a')}}}`;
+    const commands = 'start S1 S2; run 1ms; timer S1 silence in 0ms; run settled';
+    expect(told('protocol: multi-paxos; servers: 3; start: none', disks, commands).story).toContain(
+      'S1 knows that b is chosen in slot 1. | S3 had accepted a in ballot 1, but a promise reported b with a higher ballot.',
+    );
+  });
+
+  it.each([
+    ['1, 3', false],
+    ['1, 2, 3', true],
+  ])('says of the log [%s] that only a write decides its last entry: %s', (log, isOpen) => {
+    const { story } = told(`${raft}; config: {noOp: off}`, logs(4, log, '1, 2', '1, 2'), timeOut);
+    expect(story.join()).toContain('S3 leads term 5.');
+    expect(story.join().includes('the fate of a term-3 entry is open')).toBe(isOpen);
+  });
+
+  it('waits for the servers that boot before it says that no side has a majority', () => {
+    const storyAfter = (sides) =>
+      told('servers: 5', 'S1: {log: [1.1]}', `partition ${sides}; run settled`).story.join();
+    expect(storyAfter('S1 S2 / S3 S4 S5')).not.toContain('No side has a majority');
+    expect(storyAfter('S1 S2 / S3 S4 / S5')).toContain('No side has a majority');
+  });
+
+  it.each([
+    ['', false],
+    ['crash S4 S5; ', true],
+  ])('with two lists of voters and then "%s", calls a commit unsafe: %s', (fault, isUnsafe) => {
+    const grown = 'start S1 S2 S3 with voters S1 S2 S3; run settled; start S4 S5; run 2s; crash S1';
+    const { story } = told('servers: 5; start: none', '', `${grown}; ${fault}S2 create /b; run settled`);
+    expect(story.join()).toMatch(/commits 1\.1|1\.1 is committed/);
+    expect(story.join().includes('but it is not safe')).toBe(isUnsafe);
   });
 });
 

@@ -65,3 +65,8 @@ it.each([
   const words = createTranslator(language);
   expect(words(fateSentence(receiptOf(trace, entry, 0), words))).toBe(expected);
 });
+
+it('does not count a service as having lost an order that has not reached it', () => {
+  const { trace, entry } = runOf('protocol: saga', 'O order 2; run applied S; wipe O');
+  expect(receiptOf(trace, entry, 0).fate).toEqual({ type: 'partlyLost', name: 'O', count: 1 });
+});

@@ -63,7 +63,11 @@ describe('the story of a fault', () => {
     ],
     [raft, 'isolate S1; S1 set x 1; run 1s', /^S. leads.* \| “set x 1” still waits, but it cannot commit\. S. won/],
     [raft, 'isolate S1; S1 set x 1; run 1s; crash S1', /^S. leads.* \| “set x 1” got no answer, and it was dropped\.$/],
-    [raft, 'isolate S1; S1 set x 1; run 1s; heal', /^S. leads term \d\. \| “set x 1” was refused, and it was dropped/],
+    [
+      raft,
+      'isolate S1; S1 set x 1; run 1s; heal',
+      /^S. leads term \d\. \| “set x 1” reached a log, but it was dropped/,
+    ],
     [raft, 'isolate S2', /^S1 leads\. S2 reaches no majority\./],
     [
       multi,

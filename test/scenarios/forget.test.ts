@@ -138,7 +138,7 @@ describe('the story tells the loss, the step that went otherwise and the harm', 
       paxos,
       'P1 propose x; run settled; forget P1 ballot; start P1; P1 propose y; run 1ms',
       'P1 restarts without its last ballot. | It had used ballot 1.',
-      'P1 uses ballot 1 a second time. | It has forgotten its last ballot, so old answers look like new ones.',
+      'P1 uses ballot 1 a second time. | It has forgotten its last ballot, so it would take an old answer for a new one.',
     ));
 
   it('of a forgotten decision', () =>

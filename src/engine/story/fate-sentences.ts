@@ -55,8 +55,12 @@ export function withNamesakes(
 /** What the client has heard of a request, and what is true of it. */
 export const fateSentence = (receipt: NamedReceipt, words: Words): Sentence => ({
   id: `story.end.${typeOf(receipt)}`,
-  values: { ...receipt.fate, heard: receipt.heard, ...requestIn(receipt, words) },
+  values: { ...receipt.fate, heard: heardOf(receipt), ...requestIn(receipt, words) },
 });
+
+/** The error LOST is no refusal: a leader has taken the write, and another one has overwritten it. */
+const heardOf = ({ heard, answer, fate }: Receipt): string =>
+  heard === 'refused' && answer === 'LOST' && fate?.type === 'dropped' ? 'overwritten' : heard;
 
 /** A few requests by name, and more by their number for each fate. */
 export function fatesSentence(id: 'also' | 'requests', receipts: readonly NamedReceipt[], words: Words): Sentence {

@@ -1,6 +1,5 @@
 import type { Fate, Receipts } from '../../../engine/contract/receipt';
 import type { Past } from '../../../engine/contract/story';
-import type { ProcessId } from '../../../engine/kernel/ids';
 import { at, toArray } from '../../../engine/kernel/vector';
 import { type ClientRequest, isRunning, processOf } from '../../../engine/kernel/world';
 import { comingMessages } from '../../shared/receipts/coming-messages';
@@ -36,13 +35,14 @@ function fateOfErasedOrder(past: Past<Shop>, { step, outcome }: ClientRequest<Sh
   );
   const next = all.find((each) => each.process === orderService && each.step > Number(wipe?.step));
   const own = all.filter((each) => each.step < (next?.step ?? past.steps.length));
-  const hasPart = (id: ProcessId): boolean => {
+  // A service that the order has not reached has lost nothing.
+  const parts = services.flatMap((id) => {
     const change = own.findLast(({ process, milestone }) => process === id && changes.includes(milestone));
-    return change !== undefined && takings.includes(change.milestone) && !wipedSince(past, change.step).includes(id);
-  };
-  const lacking = services.filter((id) => !hasPart(id));
-  if (lacking.length < services.length)
-    return partlyGone(past, [orderService, ...lacking], past.head.world.processes.length);
+    return change !== undefined && takings.includes(change.milestone) ? change : [];
+  });
+  const erased = parts.flatMap(({ process, step }) => (wipedSince(past, step).includes(process) ? process : []));
+  if (erased.length < parts.length)
+    return partlyGone(past, [orderService, ...erased], past.head.world.processes.length);
   const canArrive =
     next === undefined && comingMessages(past.head.world).some((each) => each.order === order && 'amount' in each);
   return outcome?.type === 'answered' && !canArrive ? { type: 'dropped' } : null;

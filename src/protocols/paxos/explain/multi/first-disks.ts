@@ -29,7 +29,7 @@ function loserOf({ setup }: Past<MultiPaxos>, { facts }: Milestone) {
   return newestOf(votes);
 }
 
-/** The value that has lost a slot, who had it at the start, and whether the leader has heard of it. */
+/** The value that has lost a slot, who had it at the start, and whether the leader has heard of a newer vote, which beats it anyway. */
 function contestOf(past: Past<MultiPaxos>, chosen: Milestone): Facts | null {
   if (beforeRun(past.setup).isBlank || !isShipped(past.setup) || isOutsideAssumptions(past)) return null;
   const loser = loserOf(past, chosen);
@@ -40,11 +40,11 @@ function contestOf(past: Past<MultiPaxos>, chosen: Milestone): Facts | null {
   if (won === undefined) return null;
   const promises = contextOf(processOf(worldAt(past, won.step), won.process))?.lead?.promises ?? [];
   const before = worldAt(past, won.step - 1);
-  const isReported = promises.some(
-    ({ from }) =>
-      voteIn(stableOf(processOf(before, from) as Server).slots, Number(chosen.facts.slot))?.value === loser.value,
+  const reported = promises.flatMap(
+    ({ from }) => voteIn(stableOf(processOf(before, from) as Server).slots, Number(chosen.facts.slot)) ?? [],
   );
-  return { ...chosen.facts, other: loser.value, holder: nameIn(past, loser.id), ballot: loser.ballot, isReported };
+  const isBeaten = reported.some(({ ballot, value }) => ballot > loser.ballot && value === chosen.facts.value);
+  return { ...chosen.facts, other: loser.value, holder: nameIn(past, loser.id), ballot: loser.ballot, isBeaten };
 }
 
 /** Why a slot has got its value, if a disk began with another one. */

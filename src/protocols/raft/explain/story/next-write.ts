@@ -3,7 +3,7 @@ import { isShipped } from '../../../../engine/kernel/code';
 import type { ProcessId } from '../../../../engine/kernel/ids';
 import { nameIn, processOf, type World } from '../../../../engine/kernel/world';
 import { unusual } from '../../../shared/key-sentences';
-import { entryAt, isUpToDate, lastPosition } from '../../model/log';
+import { agreeAt, entryAt, lastIndex, lastPosition } from '../../model/log';
 import { holds, type SafetyRule } from '../../model/rules';
 import type { Raft, RaftContext } from '../../model/state';
 import { contextOf, lacksOwnEntry, stableOf } from '../cluster';
@@ -33,13 +33,17 @@ export function whyEntryWaits(world: World<Raft>, id: ProcessId): StorySentence 
   return unusual(say(isCommitted ? 'because.noOp.unknown' : 'because.noOp.entry', values));
 }
 
-/** Another server has a newer entry than this leader. It could still win and commit that, until the leader commits one of its own. */
+/**
+ * Another server has this leader's log and a newer entry. It could still win and commit that, until the leader commits one of its own.
+ * A log that conflicts with the leader's is repaired without any write.
+ */
 export function whyFateIsOpen(world: World<Raft>, id: ProcessId): StorySentence | null {
   const own = isShipped(world.setup) ? heldUp(world, id, 'commits-own-term')?.stable : undefined;
   if (own === undefined || !canCommit(world, id)) return null;
+  const end = lastIndex(own.log);
   const log = world.processes
     .map((server) => stableOf(server).log)
-    .find((each) => lastPosition(each).term < own.term && !isUpToDate(lastPosition(own.log), lastPosition(each)));
+    .find((each) => lastPosition(each).term < own.term && lastIndex(each) > end && agreeAt(each, own.log, end));
   if (log === undefined) return null;
   const { index, term } = lastPosition(log);
   return unusual(say('because.noOp.open', entryName(entryAt(log, index)?.command, term)));

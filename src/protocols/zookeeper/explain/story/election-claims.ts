@@ -167,14 +167,14 @@ export function whyNobodyCanLead(world: World<ZooKeeper>, { config }: Overview):
   const because =
     config.groups === null ? say('because.needsVotes', { need: quorumSize(config) }) : whyMajority(config);
   const more = { because, chapter: say('chapter.whoLeads') };
-  if (!isQuorum(config, up)) {
-    // At the start of a run, the other servers boot a moment later.
-    if (unordered(world.agenda).some(({ type }) => type === 'boot')) return null;
-    return world.processes.every(({ status }) => status !== 'up')
-      ? claimOf('allDown', null, {}, { because: whatRemains(world) })
-      : claimOf('tooFew', null, { up: up.length }, { ...more, about: about(...up) });
-  }
-  return majoritySide(world, up) ? null : claimOf('noSide', null, {}, more);
+  const areEnough = isQuorum(config, up);
+  if (areEnough && majoritySide(world, up)) return null;
+  // At the start of a run, the other servers boot a moment later.
+  if (unordered(world.agenda).some(({ type }) => type === 'boot')) return null;
+  if (areEnough) return claimOf('noSide', null, {}, more);
+  return world.processes.every(({ status }) => status !== 'up')
+    ? claimOf('allDown', null, {}, { because: whatRemains(world) })
+    : claimOf('tooFew', null, { up: up.length }, { ...more, about: about(...up) });
 }
 
 /** What the disks still have, now that all memory is gone. */

@@ -198,14 +198,25 @@ export function pendingClaim(world: World<ZooKeeper>, isNewsOld: () => boolean):
 }
 
 /** The voters that have a write of the leader on disk. After disks were lost, another write can have the same zxid. */
-function disksWith(world: World<ZooKeeper>, zxid: Zxid): readonly ProcessId[] {
-  const { leader, config } = overviewOf(world);
+function disksWith(world: World<ZooKeeper>, zxid: Zxid, { voters } = overviewOf(world).config): readonly ProcessId[] {
+  const { leader } = overviewOf(world);
   const own = leader === null ? undefined : findWrite(leader.context.stable.history, zxid);
-  return config.voters.filter((id) => {
+  return voters.filter((id) => {
     const found = findWrite((processOf(world, id) as Server).disk.stable.history, zxid);
     return found !== undefined && (own === undefined || isSame(found, own));
   });
 }
+
+/** Whether the voters that lack a write are a quorum on the list of any server. */
+const hasQuorumWithout = (world: World<ZooKeeper>, zxid: Zxid): boolean =>
+  world.processes.some(({ id }) => {
+    const config = configOf(world, id);
+    const have = disksWith(world, zxid, config);
+    return isQuorum(
+      config,
+      config.voters.filter((voter) => !have.includes(voter)),
+    );
+  });
 
 /** A commit is news if the leader has nothing else to commit. */
 export function commitClaim(world: World<ZooKeeper>, leader: ProcessId, text: string): Claim | null {
@@ -217,7 +228,7 @@ export function commitClaim(world: World<ZooKeeper>, leader: ProcessId, text: st
   const chapter = overviewOf(world).leader?.id === leader ? writeChapter(world, zxid) : null;
   if (txn?.body.type === 'error')
     return factClaim('refused', null, { zxid: text, error: txn.body.error }, { chapter, about: about(leader) });
-  if (allowsTwoQuorums(world)) {
+  if (allowsTwoQuorums(world) && hasQuorumWithout(world, zxid)) {
     const values = { zxid: text, name: nameIn(world, leader), list: listOf(world, leader) };
     return factClaim('ownQuorum', leader, values, { chapter, about: about(leader) });
   }
