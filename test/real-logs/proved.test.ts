@@ -289,3 +289,60 @@ describe('a line of etcd with whole seconds', () => {
     expect(await storyOn(texts)).toMatch(/a1 asks for votes.*a1 leads term 2/s);
   });
 });
+
+describe('ZooKeeper with two lists of servers', () => {
+  const logs = excerptsIn('zk-two-leaders');
+
+  it('does not count new servers against the majority of the old leader', async () =>
+    expect((await jsonOn(logs)).outages).toEqual([]));
+
+  it('says that the old leader was still in office when the next one served', async () => {
+    const story = await storyOn(logs);
+    expect(story).toContain('S3 leads from 17:21:59, but a line at 17:22:36 still shows S2 as a leader.');
+    expect(story).not.toContain('no line shows that S2 leads');
+  });
+
+  it('ends a leadership after its last answer to a vote', async () =>
+    expect(await storyOn({ log: logs['zk3.log'] })).toMatch(
+      /17:21:58\.\d+ +From here on, no line shows that S2 leads/,
+    ));
+
+  it('takes a vote for the return of a server without a log', async () => {
+    expect(await standingIn({ log: logs['zk4.log'] })).toEqual(expect.arrayContaining(['S1 vote.looking']));
+    expect(await headOf({ log: logs['zk4.log'] })).not.toContain('no line shows a return');
+  });
+
+  it("finds in a follower's log alone which entries a snapshot drops", async () =>
+    expect(await headOf({ log: logs['zk1.log'] })).toContain('its entries after 0x10000002a, up to 0x100000097.'));
+});
+
+it.each(['observer.log', 'removed.log'])(
+  'the leader that a reconfig names has its name and epoch in %s',
+  async (file) =>
+    expect(await storyOn({ log: excerptsIn('zk-reconfig-parts')[file] })).toContain('S2 probably leads epoch 2.'),
+);
+
+describe('one log of a planned handover in etcd', () => {
+  const logs = excerptsIn('rolling-restart');
+
+  it('tells the handover if a line names both sides', async () => {
+    const story = await storyOn({ log: logs['m1.log'] });
+    expect(story).toContain('9837 hands the lead over.');
+    expect(story).not.toContain('do not show what happened');
+  });
+
+  it('shows no outage for a connection that closes after the election', async () =>
+    expect((await jsonOn({ log: logs['m2.log'] })).outages).toEqual([]));
+});
+
+it('does not blame a lone campaign for a higher term that had a leader', async () => {
+  const story = await storyOn(excerptsIn('etcd-two-empty'));
+  expect(story).toContain('4d5b answers with term 3. The cluster had a higher term before');
+  expect(story).not.toContain('campaigned alone');
+});
+
+it('the sum of the outages says that it leaves out a change of the leader, unless the logs explain that one too', async () => {
+  const logs = textsOf('zk39-five-faults');
+  expect(await headOf({ log: logs['zk-a.log'] })).toContain('That leaves out the change of the leader after 23:28:38.');
+  expect(await headOf(logs)).not.toContain('That leaves out');
+});

@@ -118,7 +118,7 @@ function handover({ reign, next, log, members }: Case): Ending | null {
   return events[0] ? { ...ending('handover', events[0].at, events, because), isOutage: false } : null;
 }
 
-/** An answer with a term in which nobody leads can only come from a member that has campaigned alone. */
+/** An answer with a newer term comes from a member that has campaigned alone, unless that term had a leader before this one. */
 function deposition({ reign, next, log, members }: Case): Ending | null {
   const event = log
     .all('higherTerm', reign.from, next?.from)
@@ -126,24 +126,31 @@ function deposition({ reign, next, log, members }: Case): Ending | null {
   if (event === undefined || !event.message.endsWith('Resp') || event.theirs >= (next?.epoch ?? Infinity)) return null;
   // A leader that has stepped down before is an ordinary follower.
   if (log.all('stepsDown', reign.from, event.at).some(({ by }) => by === reign.id)) return null;
+  const wasLed = [...log.all('leads', -Infinity, event.at), ...log.all('knowsLeader', -Infinity, event.at)].some(
+    ({ term }) => term > reign.epoch,
+  );
+  const values = { name: members.nameOf(event.peer), term: event.theirs };
   return ending(
     'higher-term',
     event.at,
     [event],
-    say('ended.higher-term', { name: members.nameOf(event.peer), term: event.theirs }),
+    say(wasLed ? 'ended.higher-term.earlier' : 'ended.higher-term', values),
   );
 }
 
 function closing({ reign, log, members }: Case, losses: readonly Seen[]): Ending | null {
   const noticed = losses[0];
   if (noticed === undefined) return null;
+  // A leader that shuts down hands over first, which can be within the same second.
+  const isAfterElection = ({ by, at }: Seen): boolean =>
+    log.of(by, reign.from, at - 1).some((event) => event.kind === 'knowsLeader' && event.term > reign.epoch);
   const closed = log
     .all(
       'loses',
       Math.max(reign.from, noticed.at - 2 * members.timeoutMs - slackMs),
       noticed.at + (noticed.isCoarse ? slackMs : 0),
     )
-    .filter((loss) => loss.peer === reign.id && isClosing(loss, log));
+    .filter((loss) => loss.peer === reign.id && isClosing(loss, log) && !isAfterElection(loss));
   return closed[0] ? ending('closed', closed[0].at, closed, whyClosed(closed[0], log)) : null;
 }
 

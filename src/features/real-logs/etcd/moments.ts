@@ -166,7 +166,7 @@ function ofContact(event: Seen<'reaches'>, log: Lines, reigns: readonly Reign[])
   const moment = { at, id: peer, change: becomes('unknown'), lines: linesOf(event) };
   if (!log.byServer.has(peer)) return [moment];
   // Its own log tells its start, unless that log has ended or the clocks disagree.
-  return [{ ...moment, onlyAfter: 'closed' }, ...(hasEndedWithStop(peer, at, log) ? [moment] : [])];
+  return [{ ...moment, onlyAfter: ['closed'] }, ...(hasEndedWithStop(peer, at, log) ? [moment] : [])];
 }
 
 const hasEndedWithStop = (id: string, time: number, log: Lines): boolean =>

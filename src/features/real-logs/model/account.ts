@@ -69,6 +69,8 @@ export interface Ending {
   readonly stopped?: readonly string[];
   /** If no line shows the beginning of its outage: the last line of a server that still ran before it. */
   readonly lastSign?: Event;
+  /** A line still shows it as the leader when the next one serves. */
+  readonly overlaps?: true;
   readonly because: Sentence;
   readonly proof: Proof;
 }
@@ -191,8 +193,8 @@ export interface Moment {
   readonly at: number;
   readonly id: string;
   readonly change?: Partial<State>;
-  /** The change rests on a peer's line, and holds only if the server has this role until then. */
-  readonly onlyAfter?: State['role'];
+  /** The change rests on a peer's line, and holds only if the server has one of these roles until then. */
+  readonly onlyAfter?: readonly State['role'][];
   /** The lines that show the change, unless `said` has them. */
   readonly lines?: readonly number[];
   /** A message that arrives at this time. Such a moment has no sentence. */
@@ -223,7 +225,7 @@ export const unreached = (at: number, id: string, lines: readonly number[]): Mom
   at,
   id,
   change: becomes('unreached'),
-  onlyAfter: 'follows',
+  onlyAfter: ['follows'],
   lines,
 });
 

@@ -105,6 +105,7 @@ function openQuestion(given: Conclusions): Said | null {
   const isUnexplained = ({ id, ending }: Reign, i: number): boolean =>
     members.some((server) => server.id === id) &&
     ending !== null &&
+    ending.cause !== 'handover' &&
     (ending.lacksLogs || (isOpenEnded(ending) && !ending.isOutage && i < reigns.length - 1));
   const lost = reigns.findLast(isUnexplained);
   if (lost?.ending) {

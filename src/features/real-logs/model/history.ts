@@ -106,7 +106,7 @@ export function historyOf(account: Account, log: Log<Fact>, catalogue: string): 
 
 /** The end of a reign says nothing new about a server that has left office. */
 function isOutdated({ onlyAfter, isEnding }: Step, { role }: State): boolean {
-  return isEnding ? role !== 'leads' && role !== 'unknown' : (onlyAfter ?? role) !== role;
+  return isEnding ? role !== 'leads' && role !== 'unknown' : onlyAfter?.includes(role) === false;
 }
 
 /** Whether the beginning of an outage can be earlier than any line shows. */
@@ -132,8 +132,8 @@ function momentsOfReign(reign: Reign, next: Reign | undefined, account: Account,
   const because = !isKnown ? shared('leads.hearsay') : names.length > 1 ? shared('leads.voters', { names }) : null;
   const begins = { at: from, id, change: becomes('leads', epoch), said: { kind: 'leads', says, because, proof } };
   if (ending === null) return [begins];
-  const { cause, at, stopped } = ending;
-  const kind = stopped ? 'stops' : cause;
+  const { cause, at, stopped, overlaps } = ending;
+  const kind = stopped ? 'stops' : overlaps ? 'replaced' : cause;
   const said = {
     kind: stopped ? 'ends' : cause,
     says: shared(`ended.${kind}`, { name }),
@@ -146,7 +146,7 @@ function momentsOfReign(reign: Reign, next: Reign | undefined, account: Account,
     unknown: becomes('unknown'),
   };
   // Otherwise it believes that it leads until its own log says that it does not.
-  const isGone = cause === 'closed' || cause === 'silent' || cause === 'unknown';
+  const isGone = cause === 'closed' || cause === 'silent' || (cause === 'unknown' && !overlaps);
   const change = stopped?.includes(id) ? becomes('stopped') : isGone && !stopped && changes[cause];
   const ends: Step = { at, id, said, isEnding: true, ...(change && { change }) };
   // It can have died at any time after the last sign of life.

@@ -15,7 +15,7 @@ export function jsonOf(report: Report) {
       epoch,
       from: isoText(from),
       wonBy,
-      ended: ending?.cause ?? null,
+      ended: ending?.lacksLogs ? 'unknown' : (ending?.cause ?? null),
       lines: places(proof.lines),
     })),
     outages: outages.map(({ from, to, plusMinusMs, lines }) => ({

@@ -62,7 +62,7 @@ export function outageHeadlines(account: Account, loss: Loss | null): readonly S
   const past: Said = {
     kind: 'outages',
     says: shared('verdict.outages', { count: over.length, time, beginning: open.length > 0 ? 'open' : 'known' }),
-    because: (unlogged && lastSignText(unlogged, account)) ?? null,
+    because: (unlogged && lastSignText(unlogged, account)) ?? possibleOutage(account),
     proof: known(distinct(lines).slice(0, logLimits.proof)),
   };
   const isTold = loss !== null && !isLastLost && over.length === 1 && unlogged === undefined;
@@ -76,4 +76,12 @@ export function outageHeadlines(account: Account, loss: Loss | null): readonly S
     proof: known(outagesOf([last])[0]?.lines ?? []),
   };
   return [lasting, ...headlines];
+}
+
+/** A change of the leader that the count of the outages leaves out, although it can be one. */
+function possibleOutage({ reigns }: Account): Said['because'] {
+  const unknown = reigns
+    .slice(0, -1)
+    .findLast(({ ending }) => ending?.cause === 'unknown' && !ending.isOutage && !ending.overlaps);
+  return unknown?.ending ? shared('verdict.outages.possible', { at: timeOfDay(unknown.ending.at) }) : null;
 }

@@ -17,6 +17,8 @@ interface Testimony {
  */
 export function seenByMinority(ending: Ending, { leader, witnesses, hasVoted, isPrompt }: Testimony): Ending {
   const { cause } = ending;
+  // Its line names both sides.
+  if (cause === 'handover') return { ...ending, lacksLogs: true };
   const hasSeenStart = cause === 'quorum-lost' || cause === 'higher-term' || (cause !== 'unknown' && isPrompt);
   return {
     ...ending,

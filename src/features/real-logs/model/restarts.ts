@@ -43,14 +43,24 @@ function downtimesOf(account: Account, log: Log<Fact>): readonly Downtime[] {
     else if (roleOf(moment) !== 'looking') down.delete(moment.id);
     else if (!down.has(moment.id) || isStop(down.get(moment.id))) down.set(moment.id, moment);
   };
-  const outAt = (at: number): Downtime['out'] => {
+  const firsts = new Map(account.moments.toSorted((a, b) => b.at - a.at).map((moment) => [moment.id, moment]));
+  const outAt = (at: number, reign: Reign): Downtime['out'] => {
     if (down.size < 2) return undefined;
-    const voters = membersIn(account, at).filter(({ isObserver }) => !isObserver);
+    const voters = membersIn(account, at).flatMap(({ id, isObserver }) => (isObserver ? [] : id));
     // After the end of its log, a server can have joined again.
     const out = voters
-      .flatMap(({ id }) => down.get(id) ?? [])
+      .flatMap((id) => down.get(id) ?? [])
       .filter((it) => isStop(it) || log.endOf(it.id) >= at - slackMs);
-    return Math.max(3, voters.length) - out.length < majorityOf(voters.length) ? { at, moments: out } : undefined;
+    // A server that first shows with its start can be a new one, which this leader does not count.
+    const isNew = (id: string): boolean => {
+      const first = firsts.get(id);
+      return (
+        first !== undefined && first === down.get(id) && isStart(first) && id !== reign.id && !reign.voters.includes(id)
+      );
+    };
+    const lacksMajority = (ids: readonly string[]): boolean =>
+      Math.max(3, ids.length) - out.filter(({ id }) => ids.includes(id)).length < majorityOf(ids.length);
+    return lacksMajority(voters) && lacksMajority(voters.filter((id) => !isNew(id))) ? { at, moments: out } : undefined;
   };
   let position = 0;
   const until = (time: number): readonly Moment[] => {
@@ -58,11 +68,12 @@ function downtimesOf(account: Account, log: Log<Fact>): readonly Downtime[] {
     while ((moments[position]?.at ?? Infinity) < time) position++;
     return moments.slice(first, position);
   };
-  return account.reigns.map(({ id, epoch, from }, i) => {
+  return account.reigns.map((reign, i) => {
+    const { id, epoch, from } = reign;
     const next = account.reigns[i + 1];
     until(from + 1).forEach(take);
     for (const [server, moment] of down) if (!isStop(moment)) down.delete(server);
-    let [left, out] = [down.get(id), outAt(from + 1)];
+    let [left, out] = [down.get(id), outAt(from + 1, reign)];
     for (const moment of until(next?.from ?? Infinity)) {
       // With whole seconds, the leader's campaign can seem to follow its victory.
       if (moment.id === id && roleOf(moment) === 'looking' && moment.at < from + slackMs / 2) continue;
@@ -70,7 +81,7 @@ function downtimesOf(account: Account, log: Log<Fact>): readonly Downtime[] {
       const isNext = next?.epoch === epoch && moment.at > next.from - slackMs;
       if (roleOf(moment) === 'follows' && moment.change?.era === epoch && !isNext) out = undefined;
       left ??= down.get(id);
-      out ??= outAt(moment.at);
+      out ??= outAt(moment.at, reign);
     }
     return { left, out };
   });

@@ -146,7 +146,12 @@ export function epochOf({ by, votes, events: { gets, inEpoch, lostLeader }, next
     .filter((vote) => vote.leader === leader)
     .map(({ state, epoch, zxid }) => (state === 'LOOKING' ? epoch + 1 : Math.max(epoch, zxid[0] + 1)));
   const isDirect = lostLeader !== undefined && next?.events.start === undefined;
-  const later = isDirect ? next?.votes.find((vote) => vote.sender === by && vote.leader === by) : undefined;
+  // An observer has no vote of its own. It gets those of the election that begins as it loses its leader.
+  const showsEpoch = ({ sender, leader: candidate, state, at }: Seen<'vote'>): boolean =>
+    next?.events.looking?.zxid === null
+      ? state === 'LOOKING' && at <= (lostLeader?.at ?? 0) + servesMs
+      : sender === by && candidate === by;
+  const later = isDirect ? next?.votes.find(showsEpoch) : undefined;
   return [...ofVotes, gets?.zxid[0] ?? 0, inEpoch?.epoch ?? 0, later?.epoch ?? 0].reduce((a, b) => Math.max(a, b));
 }
 

@@ -67,6 +67,7 @@ export function serversOf(log: Lines): readonly Server[] {
   const mentioned = distinct([
     ...log.all('vote').flatMap(({ sender, leader }) => [sender, leader]),
     ...log.all('serves').flatMap(({ supporters }) => supporters),
+    ...log.all('suggests').map(({ leader }) => leader),
     ...(['cannotOpen', 'smallerId', 'joins', 'compares'] as const).flatMap((kind) =>
       log.all(kind).map(({ peer }) => peer),
     ),

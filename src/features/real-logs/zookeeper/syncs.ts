@@ -63,13 +63,22 @@ export function syncsOf(
             leader,
             zxid,
             had,
-            kept: mode === 'TRUNC' ? zxid : (other?.kept ?? null),
+            kept: mode === 'TRUNC' ? zxid : (other?.kept ?? keptOf(had, electedWith(session, reign))),
             isForced: other?.isForced ?? false,
           },
         ];
   });
   return [...received, ...unmatched].sort((a, b) => a.at - b.at);
 }
+
+/** A leader's log has no more of an epoch than the zxid with which it was elected. Null unless the learner had more. */
+const keptOf = (had: Position | null, elected: Position | undefined): Position | null =>
+  elected !== undefined && elected[0] === had?.[0] && elected[1] < had[1] ? elected : null;
+
+/** A leader answers a late voter with the zxid that has won its election. */
+const electedWith = ({ votes }: Session, reign: ZooKeeperReign | undefined): Position | undefined =>
+  votes.findLast(({ sender, state, epoch }) => sender === reign?.id && state === 'LEADING' && epoch === reign.epoch)
+    ?.zxid;
 
 /** What a leader has decided after it compared its log with that of a learner. */
 function sentAfter(compares: Seen<'compares'>, log: Lines, reign: ZooKeeperReign | undefined): ZooKeeperSync[] {
@@ -102,7 +111,7 @@ function sentAfter(compares: Seen<'compares'>, log: Lines, reign: ZooKeeperReign
       leader,
       zxid: own,
       had: theirs,
-      kept: isAhead ? own : elected?.[0] === theirs[0] && elected[1] < theirs[1] ? elected : null,
+      kept: isAhead ? own : keptOf(theirs, elected),
       isForced: refusal !== undefined,
     },
   ];
