@@ -213,6 +213,9 @@ export const unknownState: State = {
   isLearner: false,
 };
 
+/** The roles of a server with which its peers have lost contact. */
+export const goneRoles: readonly State['role'][] = ['closed', 'silent', 'unreached'];
+
 /** A change to another role. It keeps only the position, and whether it is a learner. */
 export const becomes = (
   role: State['role'],

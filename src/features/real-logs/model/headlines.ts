@@ -2,6 +2,7 @@ import {
   type Account,
   explainsAbsence,
   type Finding,
+  goneRoles,
   known,
   membersIn,
   nameIn,
@@ -122,7 +123,7 @@ function openQuestion(given: Conclusions): Said | null {
   if (last === undefined)
     return history.moments.findLast(({ said }) => said?.kind === 'stepsDown' || said?.kind === 'givesUp')?.said ?? null;
   const { ending } = last;
-  if (ending === null) return inRoles(['closed', 'silent', 'unreached'], given);
+  if (ending === null) return inRoles(goneRoles, given);
   if (ending.isOutage || ending.stopped) return null;
   return {
     kind: 'ended',

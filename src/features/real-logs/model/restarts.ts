@@ -43,7 +43,7 @@ function downtimesOf(account: Account, log: Log<Fact>): readonly Downtime[] {
     else if (roleOf(moment) !== 'looking') down.delete(moment.id);
     else if (!down.has(moment.id) || isStop(down.get(moment.id))) down.set(moment.id, moment);
   };
-  const firsts = new Map(account.moments.toSorted((a, b) => b.at - a.at).map((moment) => [moment.id, moment]));
+  const firsts = firstMoments(account);
   const outAt = (at: number, reign: Reign): Downtime['out'] => {
     if (down.size < 2) return undefined;
     const voters = membersIn(account, at).flatMap(({ id, isObserver }) => (isObserver ? [] : id));
@@ -85,6 +85,13 @@ function downtimesOf(account: Account, log: Log<Fact>): readonly Downtime[] {
     }
     return { left, out };
   });
+}
+
+/** The earliest moment of each server. */
+function firstMoments({ moments }: Account): ReadonlyMap<string, Moment> {
+  const firsts = new Map<string, Moment>();
+  for (const moment of moments) if (moment.at <= (firsts.get(moment.id)?.at ?? Infinity)) firsts.set(moment.id, moment);
+  return firsts;
 }
 
 interface Case extends Downtime {

@@ -33,7 +33,8 @@ export function endingOf(
   const isDeserted = voters.length - losses.length < majorityOf(voters.length) && losses.length > 1;
   const isOver = (next ?? gaveUp ?? left) !== undefined || isDeserted || losses.some(isRefused);
   if (!isOver && (hasMajority || losses.length === 0)) return null;
-  const ending = causeOf({ reign, next, gaveUp, losses, limits }, log) ?? withoutEvidence(left, next, reign, log);
+  const evidence = { reign, next, gaveUp, losses, limits };
+  const ending = causeOf(evidence, log) ?? withoutEvidence(evidence, left, log);
   const timed = {
     ...ending,
     at: Math.min(until, Math.max(reign.from + 1, ending.at)),
@@ -134,43 +135,43 @@ function lossOfMajority({ by, at }: Seen, log: Lines, { tickMs, silenceMs }: Lim
   return { at: (timeouts[0]?.at ?? at) - silenceMs, drops: timeouts, isSilence: true };
 }
 
+const unexplained = { ...outage, cause: 'unknown', isOutage: false } as const;
+
 /** It ended no later than the next election began. One server that looks for a leader proves no outage. */
-function withoutEvidence(left: Seen | undefined, next: Leadership | undefined, reign: Leadership, log: Lines): Ending {
-  const unknown = { ...outage, cause: 'unknown', isOutage: false } as const;
-  const sign = next?.id === reign.id ? undefined : lastSignInOffice(reign, next, log);
-  if (next !== undefined && sign !== undefined && sign.at > next.from) {
-    const [from, at] = [timeOfDay(next.from), timeOfDay(sign.at)];
-    const because = shared('ended.replaced.because', { name: nameOf(reign.id), next: nameOf(next.id), from, at });
-    return {
-      ...unknown,
-      at: next.from,
-      overlaps: true,
-      because,
-      proof: known(linesOf(next.serves ?? next.sessions[0]?.events.gets, sign)),
-    };
-  }
+function withoutEvidence(evidence: Evidence, left: Seen | undefined, log: Lines): Ending {
+  const { reign, next } = evidence;
+  const sign = next?.id === reign.id ? undefined : lastSignInOffice(evidence, log);
+  if (next !== undefined && sign !== undefined && sign.at > next.from) return overlap(reign, next, sign);
   // A search that began before this leadership did not end it. The lines in between can be missing.
   const lookings = (next?.sessions ?? []).flatMap(({ events: { looking } }) =>
     looking && looking.at > reign.from && looking.at <= (next?.from ?? 0) ? looking : [],
   );
   const [first] = [...lookings, ...(left ? [left] : [])].sort((a, b) => a.at - b.at);
   return {
-    ...unknown,
+    ...unexplained,
     at: Math.max(first?.at ?? next?.from ?? reign.from, (sign?.until ?? 0) + 1),
     because: shared('saw.unknown'),
     proof: { lines: linesOf(first, next?.serves, next?.sessions[0]?.first), inferredBy: shared('rule.ended') },
   };
 }
 
+/** `sign` shows the leader in office after the next one has begun. */
+function overlap(reign: Leadership, next: Leadership, sign: Seen): Ending {
+  const values = { name: nameOf(reign.id), next: nameOf(next.id), from: timeOfDay(next.from), at: timeOfDay(sign.at) };
+  return {
+    ...unexplained,
+    at: next.from,
+    overlaps: true,
+    because: shared('ended.replaced.because', values),
+    proof: known(linesOf(next.serves ?? next.sessions[0]?.events.gets, sign)),
+  };
+}
+
 /** The line with which a leader gives up, or else its last answer to a vote. A much later one can be from a restored cluster. */
-function lastSignInOffice(
-  { id, epoch, from, sessions }: Leadership,
-  next: Leadership | undefined,
-  log: Lines,
-): Seen | undefined {
-  const own = sessions.find(({ events }) => events.serves);
-  const until = Math.min(own?.next?.first.at ?? Infinity, (next?.from ?? Infinity) + limitsAt(log, from).silenceMs);
-  const isAnswer = (vote: Seen<'vote'>): boolean =>
-    vote.sender === id && vote.state === 'LEADING' && vote.epoch === epoch;
-  return own?.events.givesUp ?? log.all('vote', from, until).findLast(isAnswer);
+function lastSignInOffice({ reign, next, limits }: Evidence, log: Lines): Seen | undefined {
+  const own = reign.sessions.find(({ events }) => events.serves);
+  const until = Math.min(own?.next?.first.at ?? Infinity, (next?.from ?? Infinity) + limits.silenceMs);
+  const isAnswer = ({ sender, state, epoch }: Seen<'vote'>): boolean =>
+    sender === reign.id && state === 'LEADING' && epoch === reign.epoch;
+  return own?.events.givesUp ?? log.all('vote', reign.from, until).findLast(isAnswer);
 }

@@ -1,6 +1,16 @@
 import type { Contest } from '../../../engine/contract/contest';
 import type { Token } from '../../../engine/contract/story';
-import { becomes, type Disk, known, type Moment, type Said, type Server, tokenOf, unreached } from '../model/account';
+import {
+  becomes,
+  type Disk,
+  goneRoles,
+  known,
+  type Moment,
+  type Said,
+  type Server,
+  tokenOf,
+  unreached,
+} from '../model/account';
 import { linesOf, reignAt } from '../model/log';
 import { shared } from '../model/sentences';
 import { mixed } from '../model/system';
@@ -93,8 +103,6 @@ function ofSession({ by: id, events, next }: Session, reign: ZooKeeperReign | un
   return moments;
 }
 
-const gone = ['closed', 'silent', 'unreached'] as const;
-
 /** A vote can wait in a queue for a long time. So it says what a server without a log does only while nobody leads. */
 function ofVote(vote: Seen<'vote'>, log: Lines, isLed: (at: number) => boolean): readonly Moment[] {
   const { at, by, sender: id, leader, state, isCounted, zxid } = vote;
@@ -103,13 +111,18 @@ function ofVote(vote: Seen<'vote'>, log: Lines, isLed: (at: number) => boolean):
   const change = { ...becomes('looking', null, nameOf(leader)), ...(leader === id && { position: zxidText(zxid) }) };
   // A server that starts gets the old votes from the queues of its peers first, and then their answers.
   const isAnswer = state === 'FOLLOWING' && !log.byServer.has(id);
-  const answer: Moment = { at, id, change: becomes('joining', null, nameOf(leader)), onlyAfter: ['looking', ...gone] };
+  const answer: Moment = {
+    at,
+    id,
+    change: becomes('joining', null, nameOf(leader)),
+    onlyAfter: ['looking', ...goneRoles],
+  };
   // The queue is the sender's, so even an old vote shows that it is back.
   const isReturn = state === 'LOOKING' && !isCurrent && at > log.endOf(id);
   return [
     ...(isCurrent ? [{ at, id, change, lines: linesOf(vote) }] : []),
     ...(isAnswer ? [{ ...answer, lines: linesOf(vote) }] : []),
-    ...(isReturn ? [{ at, id, change, onlyAfter: gone, lines: linesOf(vote) }] : []),
+    ...(isReturn ? [{ at, id, change, onlyAfter: goneRoles, lines: linesOf(vote) }] : []),
     ...(isOwn ? [] : [{ at, id, sent: { to: by, token: ballotOf(vote) } }]),
   ];
 }
