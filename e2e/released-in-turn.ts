@@ -12,10 +12,12 @@ export interface Check {
 
 type PageChecks = readonly [title: string, checks: readonly Check[]];
 
-/** The checks of each page, by a title. */
+/** The checks of each page, by a title. Samples that stand alone can have the same name, so those after the first get a number. */
 export function byPage(checks: readonly Check[]): readonly PageChecks[] {
   const titleOf = ({ kind, name, isAlone }: Check): string => (isAlone ? `${kind}, ${name}` : kind);
-  return [...new Set(checks.map(titleOf))].map((title) => [title, checks.filter((check) => titleOf(check) === title)]);
+  return [...Map.groupBy(checks, titleOf)].flatMap(([title, same]): PageChecks[] =>
+    same[0]?.isAlone ? same.map((check, i) => [i === 0 ? title : `${title} (${i + 1})`, [check]]) : [[title, same]],
+  );
 }
 
 /** The first sample starts the page. The others open in it, which is much cheaper. */
