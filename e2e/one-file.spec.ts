@@ -214,6 +214,7 @@ test('the file of a run with a crash has the cluster and the fault in its title'
   await toEnd(page);
   const name = await killLeader(page);
   await showLink(page);
-  const file = new URL(await saveFile(page, 'crash.html'));
-  expect(/<title>(.*?)<\/title>/.exec(readFileSync(file, 'utf8'))?.[1]).toBe(`Raft, five servers: ${name} dies`);
+  await page.goto(await saveFile(page, 'crash.html'));
+  await expect(page.getByTestId('open-runs')).toContainText('Raft');
+  await expect(page).toHaveTitle(`Raft, five servers: ${name} dies`);
 });
