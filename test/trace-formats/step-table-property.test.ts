@@ -63,13 +63,21 @@ const chosenPart = (state, variables) =>
     ),
   );
 
-/** The step whose disk write changes a variable has a row, and so has the arrival of a delayed message. */
+/**
+ * The step whose disk write changes a variable has a row, and so has the arrival of a delayed message. But a server that loses its
+ * leader during a write waits for the disk before it votes, and that write has not caused the change.
+ */
 function expectCauses(trace, { from, to }, rows) {
   const shown = rows.flatMap(({ steps }) => steps);
   const hasRow = new Set(shown.map(({ step }) => step.index));
-  const causes = shown.flatMap(({ writeCause, changes }) =>
-    writeCause !== null && writeCause >= from && changes.variables.length > 0 ? writeCause : [],
-  );
+  const isDisconnected = ({ writeCause, step, process }) =>
+    [...slice(trace.steps, writeCause, step.index)].some(
+      ({ occurrence }) => occurrence.process === process && occurrence.event?.type === 'disconnected',
+    );
+  const causes = shown
+    .filter(({ writeCause, changes }) => writeCause !== null && writeCause >= from && changes.variables.length > 0)
+    .filter((each) => !isDisconnected(each))
+    .map(({ writeCause }) => writeCause);
   const steps = [...slice(trace.steps, from, to + 1)];
   const delayed = steps.flatMap(({ occurrence: { act } }) => (act?.type === 'delay' ? act.message : []));
   const arrivals = steps.flatMap(({ occurrence, index }) => (delayed.includes(occurrence.message) ? index : []));

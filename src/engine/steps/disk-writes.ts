@@ -1,4 +1,5 @@
 // What links a step to the disk write that it begins.
+import { hasEntry } from '../kernel/agenda';
 import type { StepIndex } from '../kernel/ids';
 import type { ProtocolTypes } from '../kernel/protocol';
 import { actorOf } from '../kernel/run';
@@ -12,9 +13,16 @@ import type { AnnotatedRun } from './reported-run';
 export function causeOfWrite(worlds: Worlds<ProtocolTypes>, step: Step<ProtocolTypes>): StepIndex | null {
   const { occurrence } = step;
   if (occurrence.type !== 'event' || occurrence.event.kind !== 'synced') return null;
-  const write = processOf(worlds(step.index - 1), occurrence.process)?.disk.writing;
-  // A write that has waited for another has the cause of that one. A process that was paused hears of its write late.
-  return write?.stable === occurrence.event.stable ? (write?.cause ?? null) : step.cause;
+  const before = worlds(step.index - 1);
+  // The step's own cause can be too early, because a write that has waited for another inherits the cause of that one.
+  const cause = processOf(before, occurrence.process)?.disk.writing?.cause ?? step.cause;
+  if (cause === step.cause) return cause;
+  // A process that was paused hears of its write late, when the disk can be busy with another.
+  const isHeardLate = hasEntry(
+    before.agenda,
+    (item) => item.type === 'event' && item.process === occurrence.process && item.event.kind === 'synced',
+  );
+  return isHeardLate ? step.cause : cause;
 }
 
 /**
