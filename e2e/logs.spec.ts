@@ -18,6 +18,8 @@ test('the logs follow the run, and shrink on a phone', async ({ page }) => {
   }
   await page.keyboard.press('x');
   await expect(logs.getByRole('rowheader', { name: /^S5.*cut off/ })).toBeVisible();
+  // Otherwise Play would change the step.
+  await toEnd(page);
   expect(await violationsIn(page, { part: '.logs' })).toEqual([]);
 
   await page.setViewportSize(upright.viewport);
