@@ -38,7 +38,7 @@ export async function backupFigures(bench: Bench): Promise<readonly Figure[]> {
     };
     return [
       await timed(page, `opening ${size}`, `${students.toLocaleString('en')} submissions`, () => open(page, term)),
-      await timed(page, 'opening it again', 'already has', () => open(page, term)),
+      await timed(page, 'opening it again', 'nothing that is new', () => open(page, term)),
       await timed(page, 'saving it', 'is downloading', save),
       await timed(page, 'refusing a file over the limit', 'It has more than', () => open(page, tooLarge)),
     ];
