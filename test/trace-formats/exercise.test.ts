@@ -102,6 +102,15 @@ describe('an exercise can be solved from its paper', () => {
 });
 
 describe('an exercise prints what no earlier row has', () => {
+  it.each(['200ms', '900ms'])('if its range begins with the writes that end in a pause of %s', async (pause) => {
+    const writes = 'slow disk S1 50x; leader create /a 1; leader create /b 2; run 20ms';
+    const scenario = scenarioOf(`servers: 3; ---; run settled; ${writes}; pause S1; run ${pause}; resume S1; run 2s`);
+    const everyStep = await written(scenario, 'markdown', { hasEveryStep: true });
+    const [step] = stepRowsOf(everyStep).find(([, , event]) => event === 'S1 continues.');
+    const { text } = await paperOf(scenario, { ...from(Number(step)), hasEveryStep: true });
+    expect(text.match(/(?<=S1 has written:\D*)1\.\d/g)).toEqual(['1.1', '1.2']);
+  });
+
   it('if its range begins after a decision', async () => {
     const scenario = scenarioOf('protocol: 2PC; ---; run settled; C transfer 10; run settled');
     const everyStep = await written(scenario, 'markdown', { hasEveryStep: true });

@@ -3,9 +3,10 @@ import { actorOf, isSave, repeatStep, worldAt } from '../../src/engine/kernel/ru
 import { slice } from '../../src/engine/kernel/vector';
 import { currentTrace } from '../../src/engine/runs/selectors';
 import { causeOfWrite } from '../../src/engine/steps/disk-writes';
+import { stepsOfWrite } from '../../src/ui/views/algorithm/steps-of-write';
 import { clusterOf } from '../play/cluster';
 
-/** The steps in which the follower S1 begins its last two writes, and the causes of the two that end last. */
+/** The steps in which the follower S1 begins its last two writes, and the steps that the two that end last go back to. */
 function lastWrites(commands) {
   const player = clusterOf('protocol: zookeeper; servers: 3', `run settled; slow disk S1 50x; ${commands}; run 2s`);
   const trace = currentTrace(player.getState());
@@ -15,16 +16,32 @@ function lastWrites(commands) {
   const replayed = [worldAt(trace, -1)];
   for (const step of slice(trace.steps)) replayed.push(repeatStep(trace, replayed.at(-1), step));
   const worlds = (index) => replayed[index + 1];
-  const causes = steps.filter(isSave).map((step) => causeOfWrite(worlds, step));
-  return { begun: begun.slice(-2).map(({ index }) => index), causes: causes.slice(-2) };
+  const saves = steps.filter(isSave).slice(-2);
+  return {
+    begun: begun.slice(-2).map(({ index }) => index),
+    causes: saves.map((step) => causeOfWrite(worlds, step)),
+    saved: saves.flatMap((step) => stepsOfWrite(trace, step)),
+  };
 }
 
 it('a write that has waited for another goes back to its own step', () => {
-  const { begun, causes } = lastWrites('leader set /a 1; run 20ms; leader set /b 2');
+  const { begun, causes, saved } = lastWrites('leader set /a 1; run 20ms; leader set /b 2');
   expect(causes).toEqual(begun);
+  expect(saved).toEqual(begun);
 });
 
 it('a write that has ended during a pause is not mistaken for the one that still goes on', () => {
-  const { begun, causes } = lastWrites('leader set /a 1; leader set /b 2; run 20ms; pause S1; run 200ms; resume S1');
+  const { begun, causes, saved } = lastWrites(
+    'leader set /a 1; leader set /b 2; run 20ms; pause S1; run 200ms; resume S1',
+  );
   expect(causes).toEqual(begun);
+  expect(saved).toEqual(begun);
+});
+
+it('each of two writes that have ended during a pause goes back to its own step', () => {
+  const { begun, causes, saved } = lastWrites(
+    'leader set /a 1; leader set /b 2; run 20ms; pause S1; run 480ms; resume S1',
+  );
+  expect(causes).toEqual(begun);
+  expect(saved).toEqual(begun);
 });

@@ -20,10 +20,19 @@ export type AgendaItem<P extends ProtocolTypes> = {
       readonly process: ProcessId;
       readonly incarnation: number;
       readonly event: Extract<ProcessEvent<P>, { readonly kind: 'request' | 'synced' }>;
+      /** The write that the news is about. By now, the disk can be busy with another. */
+      readonly write?: DiskWrite<P> | undefined;
     }
   /** It stays in the agenda if the peer accepts in time, and then has no effect. */
   | { readonly type: 'dialTimeout'; readonly process: ProcessId; readonly connection: ConnectionId }
 );
+
+/** The stable values before and after a write, and the step that asked for it. */
+export interface DiskWrite<P extends ProtocolTypes> {
+  readonly from: P['stable'];
+  readonly to: P['stable'];
+  readonly cause: StepIndex;
+}
 
 /** A packet on a link. */
 export type InFlight<P extends ProtocolTypes> = {

@@ -20,7 +20,7 @@ import { transmit } from './network';
 import type { Effect, ProcessEvent, Protocol, ProtocolTypes } from './protocol';
 import { hasEarlier } from './revision';
 import type { LostMessage, Occurrence, Step } from './trace';
-import { isRunning, type Process, positionOf, type Running, type Setup, type World } from './world';
+import { currentWrite, isRunning, type Process, positionOf, type Running, type Setup, type World } from './world';
 
 /** What never changes in a run. */
 export interface Cast<P extends ProtocolTypes> {
@@ -218,10 +218,11 @@ function receive<P extends ProtocolTypes>(cast: Cast<P>, draft: Draft<P>, item: 
         ? { type: 'event', position, event: item.event }
         : null;
     case 'synced': {
+      const write = currentWrite(process.disk);
       const event = item.incarnation === process.incarnation ? finishWrite(cast, draft, position, process) : null;
       if (event === null || process.status === 'up') return event && { type: 'event', position, event };
       // The operating system finishes the write of a paused process. The process learns it only after it resumes.
-      return wait(draft, position, process, { ...item, type: 'event', event });
+      return wait(draft, position, process, { ...item, type: 'event', event, write });
     }
     case 'dialTimeout': {
       const socket = process.sockets.get(item.connection);

@@ -1,29 +1,38 @@
 // What links a step to the disk write that it begins.
-import { hasEntry } from '../kernel/agenda';
+import { type DiskWrite, unordered } from '../kernel/agenda';
 import type { StepIndex } from '../kernel/ids';
 import type { ProtocolTypes } from '../kernel/protocol';
-import { actorOf } from '../kernel/run';
+import { actorOf, isSave } from '../kernel/run';
 import type { Step } from '../kernel/trace';
-import { isRunning, processOf, type Running, type Write } from '../kernel/world';
+import { currentWrite, isRunning, processOf, type Running, type Write } from '../kernel/world';
 import type { Worlds } from '../messages/step-context';
 import { changesBetween, type ProcessState } from './process-state';
 import type { AnnotatedRun } from './reported-run';
 
-/** If the step finishes a disk write: the step that has begun it. */
-export function causeOfWrite(worlds: Worlds<ProtocolTypes>, step: Step<ProtocolTypes>): StepIndex | null {
-  const { occurrence } = step;
-  if (occurrence.type !== 'event' || occurrence.event.kind !== 'synced') return null;
+/** The disk write whose end a process learns of in this step, if any. */
+export function finishedWrite(
+  worlds: Worlds<ProtocolTypes>,
+  step: Step<ProtocolTypes>,
+): DiskWrite<ProtocolTypes> | undefined {
+  const id = actorOf(step);
+  if (id === null || !isSave(step)) return undefined;
   const before = worlds(step.index - 1);
-  // The step's own cause can be too early, because a write that has waited for another inherits the cause of that one.
-  const cause = processOf(before, occurrence.process)?.disk.writing?.cause ?? step.cause;
-  if (cause === step.cause) return cause;
-  // A process that was paused hears of its write late, when the disk can be busy with another.
-  const isHeardLate = hasEntry(
-    before.agenda,
-    (item) => item.type === 'event' && item.process === occurrence.process && item.event.kind === 'synced',
-  );
-  return isHeardLate ? step.cause : cause;
+  // After a pause, a process first hears of the writes that have ended meanwhile, in their order.
+  const [late] = unordered(before.agenda)
+    .flatMap((item) => (item.type === 'event' && item.process === id && item.write ? item : []))
+    // One that a crash has made stale has another cause.
+    .filter(({ cause }) => cause === step.cause)
+    .sort((a, b) => a.id - b.id);
+  const disk = processOf(before, id)?.disk;
+  return late?.write ?? (disk && currentWrite(disk));
 }
+
+/**
+ * If the step finishes a disk write: the step that has begun it.
+ * The step's own cause can be too early, because a write that has waited for another inherits the cause of that one.
+ */
+export const causeOfWrite = (worlds: Worlds<ProtocolTypes>, step: Step<ProtocolTypes>): StepIndex | null =>
+  isSave(step) ? (finishedWrite(worlds, step)?.cause ?? step.cause) : null;
 
 /**
  * If the step begins a disk write: the names of the variables that the write changes if nothing else happens first.

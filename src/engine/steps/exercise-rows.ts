@@ -1,10 +1,10 @@
 import { groupBy } from '../kernel/group-by';
 import type { ProcessId, StepIndex } from '../kernel/ids';
 import type { Facts, ProtocolTypes } from '../kernel/protocol';
-import { isSave } from '../kernel/run';
 import { nameIn, processOf } from '../kernel/world';
 import { type Worlds, worldsOf } from '../messages/step-context';
 import { isChosen } from './chosen-variables';
+import { finishedWrite } from './disk-writes';
 import { exerciseMessageOf, type GivenMessage, givenMessages } from './given-messages';
 import { messageRoutes } from './message-routes';
 import { combinedChanges } from './process-state';
@@ -157,10 +157,10 @@ function diskOf(sheet: Sheet, shown: RowStep): CellLines {
 function writeInProgress({ run, worlds }: Sheet, { step, process: id }: RowStep): CellLines {
   const world = worlds(step.index - 1);
   const process = id === null ? undefined : processOf(world, id);
-  const write = process?.disk.writing;
-  if (!process || !write) return [];
-  if (!isSave(step)) return [stillWriting(run, process.id)];
+  if (!process) return [];
+  const write = finishedWrite(worlds, step);
+  if (!write) return process.disk.writing ? [stillWriting(run, process.id)] : [];
   const name = nameIn(run.trace, process.id);
-  const changes = diskChanges(run, world, process, { from: process.disk.stable, to: write.stable });
+  const changes = diskChanges(run, world, process, write);
   return titledLine(run.words('export.exercise.written', { name }), changesCell(run, { changes, decisions: [] }));
 }

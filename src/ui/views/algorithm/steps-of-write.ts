@@ -2,8 +2,8 @@ import type { ProtocolTypes } from '../../../engine/kernel/protocol';
 import { actorOf, isSave, worldAt } from '../../../engine/kernel/run';
 import type { Step } from '../../../engine/kernel/trace';
 import { slice } from '../../../engine/kernel/vector';
-import { positionOf } from '../../../engine/kernel/world';
 import type { AnyTrace } from '../../../engine/runs/any-trace';
+import { finishedWrite } from '../../../engine/steps/disk-writes';
 
 /**
  * The positions of the steps whose changes reach the disk in this step. Empty if it ends no write.
@@ -12,16 +12,14 @@ import type { AnyTrace } from '../../../engine/runs/any-trace';
 export function stepsOfWrite(trace: AnyTrace, step: Step<ProtocolTypes>): readonly number[] {
   const process = actorOf(step);
   if (process === null || !isSave(step)) return [];
-  const causeOfWrite = ({ index }: Step<ProtocolTypes>): number | undefined => {
-    const world = worldAt(trace, index - 1);
-    return world.processes[positionOf(world, process)]?.disk.writing?.cause;
-  };
-  const newest = causeOfWrite(step);
+  const causeOf = (save: Step<ProtocolTypes>): number | undefined =>
+    finishedWrite((index) => worldAt(trace, index), save)?.cause;
+  const newest = causeOf(step);
   if (newest === undefined) return [];
   const isOwn = (each: Step<ProtocolTypes>): boolean => actorOf(each) === process;
   // The write has waited if another one has ended since. Then it holds all that came after that other one.
   const previous = [...slice(trace.steps, newest + 1, step.index)].findLast((each) => isOwn(each) && isSave(each));
-  const first = Math.min(newest, ((previous && causeOfWrite(previous)) ?? newest) + 1);
+  const first = Math.min(newest, ((previous && causeOf(previous)) ?? newest) + 1);
   return [...slice(trace.steps, first, newest + 1)]
     .filter((each) => isOwn(each) && each.effects.some(({ type }) => type === 'persist'))
     .map(({ index }) => index);
